@@ -39,20 +39,26 @@ function builtIn(): readonly Resource[] {
 }
 
 function custom(keys: KeyStore, atMs: number): readonly Resource[] {
-  return [...keys.keysUnder('/registry/apiextensions.k8s.io/customresourcedefinitions/')].flatMap(
-    (key) => {
-      const spec = (keys.at(key, atMs) as CustomResourceDefinition | undefined)?.spec;
-      if (spec?.names?.plural === undefined) return [];
+  return installedDefinitions(keys, atMs).flatMap(({ spec }) => {
+    if (spec?.names?.plural === undefined) return [];
 
-      const { plural, singular = '', kind = '', shortNames = [] } = spec.names;
-      return {
-        plural,
-        singular,
-        short: shortNames,
-        namespaced: spec.scope === 'Namespaced',
-        kind,
-        prefix: `${spec.group ?? ''}/${plural}`,
-      };
-    },
+    const { plural, singular = '', kind = '', shortNames = [] } = spec.names;
+    return {
+      plural,
+      singular,
+      short: shortNames,
+      namespaced: spec.scope === 'Namespaced',
+      kind,
+      prefix: `${spec.group ?? ''}/${plural}`,
+    };
+  });
+}
+
+export function installedDefinitions(
+  keys: KeyStore,
+  atMs: number,
+): readonly CustomResourceDefinition[] {
+  return [...keys.keysUnder('/registry/apiextensions.k8s.io/customresourcedefinitions/')].flatMap(
+    (key) => (keys.at(key, atMs) as CustomResourceDefinition | undefined) ?? [],
   );
 }

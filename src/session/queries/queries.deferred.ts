@@ -1,7 +1,7 @@
 // The code for queries that the page doesn't send on initial load.
 import { completeOn } from '#cluster/completion.ts';
 import { answerOverview } from './answer-overview.ts';
-import { clusterNames } from './cluster-names.ts';
+import { clusterNames, installedDefinitions } from './cluster-names.ts';
 import { packetPath } from './packet-path.ts';
 import { checkYaml } from '../yaml/yaml-check.ts';
 import { completeYaml } from '../yaml/yaml-completion.ts';
@@ -13,6 +13,7 @@ export default () => ({
   clusterNames,
   packetPath,
   checkYaml,
+  installedDefinitions,
   completeYaml,
   explainYaml,
 });

@@ -1,5 +1,6 @@
 // Validates YAML against the API's structure for the editor. A problem's `key` and `params` let the
 // page translate it.
+import type { CustomResourceDefinition } from '#api/generated/apiextensions-v1.ts';
 import { distance } from '#api/meta/distance.ts';
 import { definitionOf, findDefinition, findKindDefinition } from '#api/meta/structure.ts';
 import { enumOf } from '#api/meta/structure-facts.ts';
@@ -50,6 +51,17 @@ class Checker {
    * the same problems.
    */
   private readonly checked = new Map<YamlNode, Set<Definition | 'document'>>();
+
+  /** The kinds that the cluster defines, as `group/version kind`. */
+  private readonly customKinds: ReadonlySet<string>;
+
+  constructor(installed: readonly CustomResourceDefinition[]) {
+    this.customKinds = new Set(
+      installed.flatMap(({ spec: { group, names, versions } }) =>
+        versions.filter(({ served }) => served).map(({ name }) => `${group}/${name} ${names.kind}`),
+      ),
+    );
+  }
 
   /** Whether this check could find new problems. */
   private isNew(node: YamlNode, against: Definition | 'document'): boolean {
@@ -108,6 +120,9 @@ class Checker {
       if (items?.kind === 'sequence') for (const item of items.items) this.document(item);
       return;
     }
+
+    // The API server checks a custom resource's fields when it's applied.
+    if (this.customKinds.has(`${apiVersion} ${kind}`)) return;
 
     const definition = findKindDefinition(apiVersion, kind);
     if (definition === undefined) {
@@ -286,8 +301,11 @@ function closestField(name: string, fields: Iterable<string>): string | undefine
  * Checks every document in a manifest. A syntax error is returned as a problem, not thrown. At most
  * 50 problems are returned.
  */
-export function checkYaml(text: string): { readonly problems: readonly YamlProblem[] } {
-  const checker = new Checker();
+export function checkYaml(
+  text: string,
+  installed: readonly CustomResourceDefinition[] = [],
+): { readonly problems: readonly YamlProblem[] } {
+  const checker = new Checker(installed);
   try {
     for (const node of parseYamlNodes(text)) checker.document(node);
   } catch (error) {

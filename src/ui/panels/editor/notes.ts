@@ -14,7 +14,7 @@ import {
 import { useShownProblems } from '../../store/picture/shown-problems.ts';
 import { useAnswer } from '../../store/connection/use-answer.ts';
 import type { Project } from './project.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage, useScene } from '../../store/use-page.ts';
 import type { Marks, Note } from './marks-store.ts';
 import type { OpenFile } from './open-file.ts';
 
@@ -49,6 +49,12 @@ function appliesTo(path: string, kind: Project['kind'] | undefined, { key }: Mis
 function useReading({ path, text }: OpenFile): Reading {
   const page = usePage();
   const [reading, setReading] = useState(unread);
+  // A file can be open before its kind is installed.
+  const kindCount = useScene(
+    ({ objects }) =>
+      [...objects.values()].filter(({ kind }) => kind === 'CustomResourceDefinition').length,
+  );
+
   useEffect(() => {
     const read = async () => {
       const mistakes = (await page.session.query({ query: 'check-yaml', text }))?.problems ?? [];
@@ -62,7 +68,7 @@ function useReading({ path, text }: OpenFile): Reading {
 
     const timer = setTimeout(() => page.errors.catch(read()), pauseMs);
     return () => clearTimeout(timer);
-  }, [page, path, text]);
+  }, [page, path, text, kindCount]);
 
   return reading.path === path ? reading : unread;
 }
