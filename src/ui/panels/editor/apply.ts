@@ -53,12 +53,26 @@ export async function applyAll(page: Page, files: Readonly<Record<string, string
 async function applyWith(page: Page, line: string, file: HomeFile): Promise<void> {
   page.terminal.choose('laptop');
   page.files.unapplied.delete(pathOf(file.name));
-  showResult(page);
+
+  // In a lesson the result replaces the editor, which a rejected file still needs.
+  const waitsForVerdict = page.lesson.state.phase === 'running';
+  if (!waitsForVerdict) showResult(page);
 
   const accepted = await runLine(page, line, 'laptop', { file });
   if (accepted === undefined) return;
 
   await page.run.waitFor(({ endMs }) => endMs > accepted.atMs);
-  await page.terminal.waitFor(({ busy }) => busy['laptop'] !== true);
+
+  const { entries } = await page.terminal.waitFor(({ busy }) => busy['laptop'] !== true);
+  if (waitsForVerdict) {
+    const hasFailed =
+      entries['laptop']?.findLast(({ kind }) => kind === 'line' || kind === 'stderr')?.hasFailed ===
+      true;
+    // An incident or an exam has no tutor to repeat the error.
+    const { lesson, attempt } = page.lesson.state;
+    if (!hasFailed) showResult(page);
+    else if ((lesson?.incident ?? attempt.question) !== undefined) page.view.showTab('terminal');
+  }
+
   await addUsualAddOns(page, accepted.event);
 }
