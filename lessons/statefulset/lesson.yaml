@@ -35,7 +35,8 @@ steps:
     picture: machines
     lit: [StatefulSet/db]
     checks:
-      - {id: back, repaired: {selector: statefulset.kubernetes.io/pod-name=db-1, count: 1}}
+      # With -it, the file is written in a shell, whose commands the goal can't see.
+      - {id: back, repaired: {selector: statefulset.kubernetes.io/pod-name=db-1, count: 1, after: [mine, ' -it']}}
       - {id: kept, printed: {text: mine, by: db-1, lacks: [No such file]}, while: back}
     hints:
       - {after: 45s, id: h1}

@@ -18,7 +18,7 @@ steps:
     draws: workers
     layer: storage
     checks:
-      - {id: new, repaired: {selector: app=web}}
+      - {id: new, repaired: {selector: app=web, after: [note, ' -it']}}
     solution: [{run: kubectl exec deploy/web -- touch /srv/note && kubectl delete pod -l app=web}, {wait: 40s}]
   - id: lost
     picture: terminal
@@ -53,7 +53,7 @@ steps:
     picture: machines
     lit: [Deployment/web]
     checks:
-      - {id: new, repaired: {selector: app=web}}
+      - {id: new, repaired: {selector: app=web, after: [note, ' -it']}}
       - id: written
         try:
           run: kubectl exec deploy/web -- ls /srv

@@ -153,9 +153,10 @@ export function readBody(check: Reader): CheckBody {
       body.only(['key', 'params']);
       return { word, key: body.field('key').text(), params: body.field('params').labels() };
     case 'repaired':
-      body.only(['namespace', 'selector', 'count']);
+      body.only(['namespace', 'selector', 'count', 'after']);
       return {
         word,
+        after: body.field('after').alternatives(),
         namespace: namespace(),
         selector: body.field('selector').labels(),
         count: body.field('count').comparison(atLeastOne),

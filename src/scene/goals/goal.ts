@@ -113,6 +113,8 @@ export type CheckBody =
   /** A controller, not the learner, created pods since the step began. */
   | {
       readonly word: 'repaired';
+      /** If not empty, only pods created after a command with one of these texts count. */
+      readonly after?: readonly string[];
       readonly namespace: string;
       readonly selector: Readonly<Record<string, string>>;
       readonly count: Comparison;

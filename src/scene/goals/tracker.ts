@@ -175,8 +175,12 @@ export class GoalTracker {
       case 'shown':
         return { met: this.printedGoals.has(id), now: undefined };
       case 'repaired': {
+        const sinceMs = this.firstRunMs(body.after ?? [], view);
         const fresh = pods(view, body.namespace, body.selector).filter(
-          (pod) => !this.start.podsAtStart.includes(pod.uid) && pod.owner !== null,
+          (pod) =>
+            !this.start.podsAtStart.includes(pod.uid) &&
+            pod.owner !== null &&
+            pod.createdMs >= sinceMs,
         );
         const ready = fresh.filter((pod) => pod.mark === 'ready').length;
         // Scaling up also adds pods, but they replace nothing.
@@ -186,6 +190,18 @@ export class GoalTracker {
       default:
         return measure(body, view);
     }
+  }
+
+  /** When a command with one of the texts first ran, in whole seconds like a creation timestamp. */
+  private firstRunMs(texts: readonly string[], { moments }: GoalView): number {
+    if (texts.length === 0) return -Infinity;
+
+    const first = moments.find(
+      ({ atMs, sentence }) =>
+        atMs >= this.start.startedMs &&
+        texts.some((text) => String(sentence.params['line'] ?? '').includes(text)),
+    );
+    return Math.floor((first?.atMs ?? Infinity) / 1000) * 1000;
   }
 
   /** How many of the pods that existed at the start are gone or terminating. */
