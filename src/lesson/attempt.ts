@@ -5,7 +5,7 @@ import type { GoalMemory } from '#scene/goals/tracker.ts';
 import type { TimedRun } from './actions.ts';
 import type { DemoEdit } from './demo.ts';
 import type { Guess, LessonPosition, StepState } from './lesson-checker.ts';
-import type { Milestone } from './on-call.ts';
+import type { Milestone, Protection } from './on-call.ts';
 import type { Verdict } from './trial.ts';
 import { noAdvice, type Advice } from './tutor/remark.ts';
 
@@ -22,6 +22,9 @@ export interface Attempt {
   readonly sawPicture?: boolean;
   /** Set once an incident's outage is solved. */
   readonly milestones?: readonly Milestone[];
+  /** What guarded the cluster when the outage began, and which of those its fix removed. */
+  readonly protections?: readonly Protection[];
+  readonly lostProtections?: readonly Protection[];
   /** Set once a task is finished. */
   readonly verdict?: Verdict;
   /** The attempt came from someone's replay link. */

@@ -33,8 +33,15 @@ import {
   type StepState,
 } from './lesson-checker.ts';
 import { nowYou, type Action, type DemoAction, type Lesson, type LessonStep } from './lesson.ts';
-import { actionsBetween, mayChange, OutageLog } from './on-call.ts';
+import {
+  actionsBetween,
+  findLostProtections,
+  mayChange,
+  OutageLog,
+  protectionsIn,
+} from './on-call.ts';
 import { trialOf, verdictOf } from './trial.ts';
+import { isHarmless } from './tutor/path.ts';
 import { noAdvice, type Advice } from './tutor/remark.ts';
 import { Tutor } from './tutor/tutor.ts';
 import { sameData } from '#scene/history/diff.ts';
@@ -272,7 +279,7 @@ export class LessonMachine {
     const { firstChecker, current, attemptState: before } = this;
     const { until } = this.lesson.setup;
     if (firstChecker !== undefined && (until === undefined || measure(until, this.view).met))
-      return this.beginStep(firstChecker);
+      return this.beginFirstStep(firstChecker);
     // The learner may be viewing a time before the step started.
     if (current === undefined || before.hasLeftLessonRun || this.view.nowMs < before.stepStartedMs)
       return;
@@ -290,6 +297,7 @@ export class LessonMachine {
       this.updateState({ step: state, guess: current.checker.guess(state.done) });
     if (state.done && before.step?.done !== true) this.succeed(current, before.step === undefined);
     this.updateAdvice(current, state);
+    this.noteTutorsHelp(state);
     if (this.current !== current) return;
 
     const summary = JSON.stringify([
@@ -319,6 +327,10 @@ export class LessonMachine {
     if (isOutage && (!isResumed || this.attemptState.attempt.milestones === undefined))
       this.updateAttempt({
         milestones: outage.milestones(this.view, checker.stepStartedMs, checker.metSinceMs),
+        lostProtections: findLostProtections(
+          this.attemptState.attempt.protections ?? [],
+          this.view,
+        ),
       });
   }
 
@@ -386,6 +398,12 @@ export class LessonMachine {
   }
 
   // ------------------------------------------------------------ from step to step
+
+  private beginFirstStep(checker: LessonChecker): void {
+    if (this.lesson.incident !== undefined)
+      this.updateAttempt({ protections: protectionsIn(this.view) });
+    this.beginStep(checker);
+  }
 
   private beginStep(
     checker: LessonChecker,
@@ -682,6 +700,19 @@ export class LessonMachine {
     if (!isEnded) return;
     current.wait = undefined;
     wait.then();
+  }
+
+  /**
+   * The tutor has given the answer if it names a command that meets a goal, or the way out of a wrong
+   * change. Correcting a typo, or commenting on what the learner looks at, isn't help.
+   */
+  private noteTutorsHelp({ step, done }: StepState): void {
+    const { advice, attempt } = this.attemptState;
+    if (done || attempt.wasHelped === true || !isUnassistedStep(this.lesson, step)) return;
+
+    const hasChanged = this.current?.checker.turns.some((turn) => !isHarmless(turn)) === true;
+    if (advice.fix?.needs === 'progress' || (advice.reply !== undefined && hasChanged))
+      this.updateAttempt({ wasHelped: true });
   }
 
   private noteHelp(): void {

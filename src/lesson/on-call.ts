@@ -128,3 +128,40 @@ export class OutageLog {
       .map((kind) => ({ kind, atMs: times[kind], lost: lostUntil(times[kind]) }));
   }
 }
+
+/** The kinds that guard a cluster. Deleting one can end an outage, at a price. */
+export const protectionKinds = [
+  'ResourceQuota',
+  'LimitRange',
+  'NetworkPolicy',
+  'PodDisruptionBudget',
+  'ValidatingWebhookConfiguration',
+  'ValidatingAdmissionPolicyBinding',
+] as const;
+
+export interface Protection {
+  readonly kind: (typeof protectionKinds)[number];
+  readonly namespace: string;
+  readonly name: string;
+}
+
+export function protectionsIn(view: LessonView): readonly Protection[] {
+  return [...view.records()].flatMap((record) => {
+    if (record.table !== 'object') return [];
+
+    const kind = protectionKinds.find((each) => each === record.kind);
+    return kind === undefined ? [] : [{ kind, namespace: record.namespace, name: record.name }];
+  });
+}
+
+/** Those that are gone, and that nothing of their kind has replaced. */
+export function findLostProtections(
+  before: readonly Protection[],
+  view: LessonView,
+): readonly Protection[] {
+  const now = protectionsIn(view);
+  return before.filter(
+    ({ kind, namespace }) =>
+      !now.some((each) => each.kind === kind && each.namespace === namespace),
+  );
+}

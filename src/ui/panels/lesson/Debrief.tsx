@@ -1,8 +1,11 @@
 // Shown after an incident: the learner's result and timeline, and what happened to the real team.
 import { textsIn } from '#actions/credentials.ts';
+import { defineTexts } from '#actions/text.ts';
 import type { Incident, LessonProse } from '#lesson/lesson.ts';
 import { actionsBetween, dayMs, type Milestone } from '#lesson/on-call.ts';
 import { useTranslation } from '../../i18n/translate.ts';
+import { Marked } from '../../design/Marked.tsx';
+import { useSay } from '../../i18n/say.ts';
 import { span } from '../../i18n/format.ts';
 import { confirmSharing } from '../credentials.ts';
 import { CopyButton } from './CopyButton.tsx';
@@ -13,6 +16,33 @@ import { Replay } from './Replay.tsx';
 import { packReplay } from './replay-link.ts';
 import { useLesson, usePage, useRun } from '../../store/use-page.ts';
 import shelf from './shelf.module.css';
+
+const lostTexts = defineTexts('debrief.lost', {
+  ResourceQuota: {
+    en: 'Your fix removed the quota `{{name}}`. Nothing stops its namespace from using up the cluster now.',
+    ko: '복구하면서 `{{name}}` 쿼터를 삭제했어요. 이제 이 네임스페이스가 클러스터 자원을 다 써도 막을 수 없어요.',
+  },
+  LimitRange: {
+    en: 'Your fix removed the LimitRange `{{name}}`. New pods no longer get its defaults and bounds.',
+    ko: '복구하면서 `{{name}}` LimitRange를 삭제했어요. 이제 새 파드에 기본값과 허용 범위가 적용되지 않아요.',
+  },
+  NetworkPolicy: {
+    en: 'Your fix removed the NetworkPolicy `{{name}}`. The traffic that it was meant to block is allowed too.',
+    ko: '복구하면서 `{{name}}` NetworkPolicy를 삭제했어요. 원래 막으려던 트래픽도 이제 허용돼요.',
+  },
+  PodDisruptionBudget: {
+    en: 'Your fix removed the PDB `{{name}}`. A drain can now evict all of its pods at once.',
+    ko: '복구하면서 `{{name}}` PDB를 삭제했어요. 이제 drain이 파드를 한꺼번에 축출할 수 있어요.',
+  },
+  ValidatingWebhookConfiguration: {
+    en: 'Your fix removed the webhook `{{name}}`. Its rules aren’t enforced until someone restores it.',
+    ko: '복구하면서 `{{name}}` 웹훅을 삭제했어요. 다시 등록하기 전까지는 그 규칙이 적용되지 않아요.',
+  },
+  ValidatingAdmissionPolicyBinding: {
+    en: 'Your fix removed the binding `{{name}}`. Its admission policy is no longer enforced.',
+    ko: '복구하면서 `{{name}}` 바인딩을 삭제했어요. 이제 그 어드미션 정책이 적용되지 않아요.',
+  },
+});
 
 export function Debrief({
   id,
@@ -25,6 +55,7 @@ export function Debrief({
 }) {
   const page = usePage();
   const { t, language } = useTranslation('lesson');
+  const say = useSay();
   const attempt = useLesson((state) => state.attempt);
   const isForeign = useLesson((state) => state.isForeign);
   const { milestones = [], day, usedShowMe, isShared, sawPicture } = attempt;
@@ -49,6 +80,11 @@ export function Debrief({
         <p className={css.seen} data-result>
           {result}
         </p>
+        {attempt.lostProtections?.map(({ kind, name }, at) => (
+          <p key={`${language} ${at}`} className={css.hint} data-lost-protection={kind}>
+            <Marked text={say(lostTexts[kind]({ name }))} />
+          </p>
+        ))}
         <Timeline milestones={milestones} />
       </section>
       <section className={css.next}>

@@ -5,7 +5,7 @@ import type { SavedStep } from '#lesson/attempt.ts';
 import type { Exam, ExamPlan } from '#lesson/exam.ts';
 import type { GoalMemory } from '#scene/goals/tracker.ts';
 import type { Marks, Schedule } from '#lesson/marks.ts';
-import type { Milestone } from '#lesson/on-call.ts';
+import { protectionKinds, type Milestone } from '#lesson/on-call.ts';
 import type { Verdict } from '#lesson/trial.ts';
 import type { Run } from '#actions/run.ts';
 import type { Drafts } from '../files/drafts.ts';
@@ -61,6 +61,9 @@ const workSchema = v.object({
   ),
 });
 const verdictSchema = shaped<Verdict>(v.record(v.string(), v.object({ met: v.boolean() })));
+const protectionsSchema = v.array(
+  v.object({ kind: v.picklist(protectionKinds), namespace: v.string(), name: v.string() }),
+);
 /** The schema of a `SavedStep`. */
 export const stepSchema = v.object({
   record: v.optional(v.string()),
@@ -76,6 +79,8 @@ export const stepSchema = v.object({
     milestones: v.exactOptional(
       shaped<Milestone[]>(v.array(v.object({ kind: v.string(), atMs: amount, lost: amount }))),
     ),
+    protections: v.exactOptional(protectionsSchema),
+    lostProtections: v.exactOptional(protectionsSchema),
     isShared: v.exactOptional(v.boolean()),
   }),
   run: v.exactOptional(shaped<Run>(v.object({ inputs: v.array(v.unknown()) }))),
