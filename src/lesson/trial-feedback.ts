@@ -30,6 +30,11 @@ const texts = defineTexts('judge', {
   expectedNothing: { en: 'Expected no output.', ko: '아무것도 출력되지 않아야 했어요.' },
   expectedSuccess: { en: 'That check failed.', ko: '이 검사를 통과하지 못했어요.' },
   expectedFailure: { en: 'Expected it to fail.', ko: '실패해야 했어요.' },
+  tooManyPermissions: {
+    en: 'That grants too much. These permissions aren’t needed:',
+    ko: '권한을 너무 많이 줬어요. 다음 권한은 필요하지 않아요.',
+  },
+  expectedNoMatch: { en: 'This search must find nothing.', ko: '검색 결과가 없어야 했어요.' },
   saw: { en: 'Actual output:', ko: '실제 결과:' },
   sawNothing: { en: 'There was no output.', ko: '아무것도 출력되지 않았어요.' },
   late: { en: 'It timed out.', ko: '제시간에 끝나지 않았어요.' },
@@ -61,8 +66,16 @@ function describeExpected(body: CheckBody & { word: 'try' }, output: string) {
 
   const text = has.find((each) => !output.includes(each));
   if (text !== undefined) return texts.expected({ text });
+  if (exit.value === 1 && /\bgrep /.test(script)) return texts.expectedNoMatch();
   return exit.op === '=' && exit.value === 0 ? texts.expectedSuccess() : texts.expectedFailure();
 }
+
+/** A row of `kubectl auth can-i --list`, with its resource and its verbs. */
+const permissionRow = /^(\S+) +\[[^\]]*\] +\[[^\]]*\] +\[([^\]]*)\]$/m;
+
+/** Such a script filters out the wanted permissions, and expects nothing to be left. */
+const listsSurplusPermissions = ({ script, exit }: CheckBody & { word: 'try' }, output: string) =>
+  exit.value === 1 && script.includes('can-i --list') && permissionRow.test(output);
 
 /** The ids of the step's texts that a goal's script may show with `tell ID`. */
 export function toldIdsOf(body: CheckBody): readonly string[] {
@@ -76,7 +89,10 @@ export function toldIdsOf(body: CheckBody): readonly string[] {
 export function splitOutput(body: CheckBody | undefined, output: string) {
   const ids = body === undefined ? [] : toldIdsOf(body);
   const idOf = (line: string) => ids.find((id) => line === `[[${id}]]`);
-  const lines = output.split('\n');
+  const isTable = body?.word === 'try' && listsSurplusPermissions(body, output);
+  const lines = output
+    .split('\n')
+    .map((line) => (isTable ? line.replace(permissionRow, '$1: $2') : line));
   return {
     told: [...new Set(lines.flatMap((line) => idOf(line) ?? []))],
     printed: lines.filter((line) => idOf(line) === undefined).join('\n'),
@@ -89,6 +105,8 @@ export function describeTry(
   { value, isLate }: CurrentValue & { readonly kind: 'output' },
 ): readonly Sentence[] {
   const { script } = body;
+  if (listsSurplusPermissions(body, value)) return [texts.tooManyPermissions()];
+
   // If an object is missing, the script exits before sending its request or running its command in
   // a pod.
   const hasEndedEarly = /^Error from server \(NotFound\)/m.test(value);
