@@ -17,10 +17,12 @@ setup:
   until: {pods: {namespace: traefik, mark: ready}}
 steps:
   - id: recall
-    picture: apps
+    picture: machines
+    draws: hosts
     ask: {options: [pods, weight], answer: pods}
   - id: entrance
-    picture: apps
+    picture: manifest
+    reveals: apps
     lit: [Gateway/public]
     manifest: entrance.yaml
     marks: ['gatewayClassName:', 'listeners:']
@@ -28,7 +30,8 @@ steps:
       - {id: there, object: {kind: Gateway, namespace: default, name: public}}
     solution: [{apply: entrance.yaml}, {wait: 10s}]
   - id: route
-    picture: match
+    picture: manifest
+    reveals: match
     lit: [HTTPRoute/shop]
     manifest: route.yaml
     marks: ['parentRefs:', 'hostnames:']
@@ -43,6 +46,7 @@ steps:
           - run: "curl -sS -H 'Host: shop' w1-k8s:30081"
         when: {printed: {text: '404 page', by: 'curl'}}
   - id: split
+    picture: match
     lit: [HTTPRoute/shop]
     manifest: route.yaml
     marks: ['weight:']

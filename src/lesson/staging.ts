@@ -64,8 +64,8 @@ const heldCloseUps = [
   'start',
 ] as const;
 
-const liveCloseUps = stepPictures.filter(
-  (each) => !['machines', 'apps', 'sequence', 'manifest', 'terminal'].includes(each),
+const revealable = stepPictures.filter(
+  (each) => !['machines', 'sequence', 'manifest', 'terminal'].includes(each),
 );
 
 function readOneOf<T extends string>(field: Reader, names: readonly T[]): T | undefined {
@@ -103,7 +103,7 @@ export function readStaging(step: Reader): Staging {
     controls,
     isInTour: step.field('in-tour').value === true,
     picture: readOneOf(step.field('picture'), stepPictures),
-    reveals: readOneOf(step.field('reveals'), liveCloseUps),
+    reveals: readOneOf(step.field('reveals'), revealable),
     holds: followed === undefined ? readHolds(step.field('holds')) : { ...followed, isLive: true },
     draws: readOneOf(step.field('draws'), mapDetails),
     layer: readOneOf(step.field('layer'), layerNames),

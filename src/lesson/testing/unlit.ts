@@ -84,7 +84,7 @@ export function watchLit({ steps }: Lesson) {
     const index = steps.indexOf(step);
     const { lit, holds, reveals } = step.staging;
     const picture = pictureAt(steps, index);
-    if (reveals !== undefined && reveals !== 'timeline' && !hasCloseUp(reveals, step, page))
+    if (reveals !== undefined && !isRevealed(reveals, step, page))
       unlit.push(`${step.id}: the solution leaves no ${reveals} to reveal`);
     if (picture === 'details' && !hasCloseUp(picture, step, page))
       unlit.push(`${step.id}: the solution leaves no details to show`);
@@ -119,4 +119,10 @@ export function watchLit({ steps }: Lesson) {
   };
 
   return { onStep, unlit };
+}
+
+function isRevealed(picture: StepPicture, step: LessonStep, page: HeadlessPage): boolean {
+  if (picture === 'apps')
+    return step.staging.lit.every((each) => isDrawn(each, step, picture, page));
+  return picture === 'timeline' || hasCloseUp(picture, step, page);
 }

@@ -1,7 +1,7 @@
 // Draws one goal next to the current state: what exists, and what is still missing.
 import type { ReactNode } from 'react';
 import type { CheckBody } from '#scene/goals/goal.ts';
-import type { CurrentValue } from '#scene/goals/measure.ts';
+import { compare, type CurrentValue } from '#scene/goals/measure.ts';
 import type { ProcessRecord } from '#scene/history/records.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import css from './pictures.module.css';
@@ -80,8 +80,19 @@ function usePresentAndGoal({
       ];
     }
     default:
-      return now?.kind === 'count' ? countedSides(body, now) : undefined;
+      return now?.kind === 'count' && isWorthCounting(now) ? countedSides(body, now) : undefined;
   }
+}
+
+/**
+ * A goal between none and one is a yes or a no. And if the number is right already, the goal is
+ * waiting for something else.
+ */
+function isWorthCounting({
+  value,
+  comparison,
+}: CurrentValue & { readonly kind: 'count' }): boolean {
+  return Math.max(value, comparison.value) > 1 && !compare(value, comparison);
 }
 
 /** Draws a count as one dot for each pod or machine. */

@@ -5,13 +5,15 @@ import { EndCard } from './EndCard.tsx';
 import { ExamCard } from './ExamCard.tsx';
 import css from './lesson.module.css';
 import { proseOf } from '../../store/lesson/lesson-library.ts';
+import { useIsWide } from '../../design/wide.ts';
+import { columnTabs, frontOf } from '../../store/frame/tabs.ts';
 import { WriteCard } from './WriteCard.tsx';
 import { StepCard } from './StepCard.tsx';
 import { TaskCard } from './TaskCard.tsx';
 import { TaskEnd } from './TaskEnd.tsx';
 import type { TaskProps } from './TaskParts.tsx';
 import { useRoomForTerminal } from './use-room.ts';
-import { useLesson, useSettings, usePage } from '../../store/use-page.ts';
+import { useLesson, useSettings, usePage, useView } from '../../store/use-page.ts';
 
 export function LessonPanel() {
   const page = usePage();
@@ -21,10 +23,17 @@ export function LessonPanel() {
   useEffect(() => page.errors.catch(page.lesson.loadLibrary()), [page]);
   useRoomForTerminal(lesson);
 
+  const hasTool = useView(({ recent }) => frontOf(recent, columnTabs) !== 'card');
+  const isAboveTool = useIsWide() && hasTool;
   const prose = lesson === undefined ? undefined : proseOf(lesson, language);
   const isTaken = phase !== 'list' && lesson !== undefined && prose !== undefined;
   return (
-    <section className={css.panel} data-lesson-phase={phase} data-lesson-taken={lesson?.id}>
+    <section
+      className={css.panel}
+      data-above-tool={isAboveTool}
+      data-lesson-phase={phase}
+      data-lesson-taken={lesson?.id}
+    >
       {isTaken ? <Taken key={lesson.id} lesson={lesson} prose={prose} /> : <WriteCard />}
     </section>
   );

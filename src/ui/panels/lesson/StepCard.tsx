@@ -89,25 +89,25 @@ export function StepCard({ lesson, prose }: CardProps) {
             {t('preparing')}
           </p>
         ) : (
-          <>
-            <Step lesson={lesson} prose={prose} state={step} isFirst={index === 0} />
-            {lesson.incident === undefined && drill === undefined && (
-              <SkippedLessons lesson={lesson} />
-            )}
-            <EarlierSteps lesson={lesson} prose={prose} count={index} />
-          </>
+          <Step lesson={lesson} prose={prose} state={step} isFirst={index === 0} />
         )}
-        {lesson.incident !== undefined && <Needs lesson={lesson} />}
-        <p className={css.ways}>
-          <button type="button" onClick={() => leaveLesson(page)} data-all-lessons>
-            {t('all')}
-          </button>
-          {step?.done === false && step.checks.length > 0 && (
-            <button type="button" onClick={() => restartStep(page)} data-restart-step>
-              {t('restart')}
-            </button>
+        <div className={css.extras}>
+          {lesson.incident === undefined && drill === undefined && (
+            <SkippedLessons lesson={lesson} />
           )}
-        </p>
+          {step !== undefined && <EarlierSteps lesson={lesson} prose={prose} count={index} />}
+          {lesson.incident !== undefined && <Needs lesson={lesson} />}
+          <p className={css.ways}>
+            <button type="button" onClick={() => leaveLesson(page)} data-all-lessons>
+              {t('all')}
+            </button>
+            {step?.done === false && step.checks.length > 0 && (
+              <button type="button" onClick={() => restartStep(page)} data-restart-step>
+                {t('restart')}
+              </button>
+            )}
+          </p>
+        </div>
       </CardBody>
       {step !== undefined && <Footer />}
     </>

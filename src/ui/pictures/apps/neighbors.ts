@@ -31,7 +31,10 @@ export function orderWorkloads(
   });
 }
 
-/** Other workloads become pills that link to them. */
+const isLooseEntrance = ({ wires }: Space, node: AppNode): boolean =>
+  node.shape === 'pill' && node.role === 'entrance' && !wires.some(({ from }) => from === node.ref);
+
+/** Other workloads become pills that link to them. An entry point that leads to no workload yet is on every page. */
 export function around(space: Space, focus: Card): Space {
   const kept = new Set<Ref>([focus.ref]);
   const isCard = (ref: Ref) =>
@@ -47,6 +50,7 @@ export function around(space: Space, focus: Card): Space {
   // Include the Service's other workloads, or this one would appear to get every request.
   const shared = space.wires.filter(({ from, to }) => services.includes(from) && to !== focus.ref);
   const nodes = space.nodes.flatMap((node): AppNode[] => {
+    if (isLooseEntrance(space, node)) return [node];
     // Omit the ports, so that two Services fit side by side.
     if (node.shape === 'pill' && services.length > 1 && services.includes(node.ref))
       return [{ ...node, detail: '' }];
