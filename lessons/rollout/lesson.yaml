@@ -71,9 +71,9 @@ steps:
           - run: kubectl rollout restart deployment web
         when: {printed: {text: 'restarted', by: 'rollout restart'}}
   - id: stop
-    picture: rollout
+    picture: shutdown
     holds: annotated/lifecycle
-    lit: [Deployment/web]
+    lit: [Service/web, Deployment/web]
     manifest: prestop.yaml
     marks: ['lifecycle:']
     checks:

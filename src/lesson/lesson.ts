@@ -328,6 +328,7 @@ export const stepPictures = [
   'loop',
   'rollout',
   'service',
+  'shutdown',
   'scaling',
   'volume',
   'clocks',

@@ -178,6 +178,7 @@ const subjectKinds = {
   loop: ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob'],
   rollout: ['Deployment'],
   service: ['Service'],
+  shutdown: ['Service'],
   scaling: ['HorizontalPodAutoscaler'],
   volume: ['PersistentVolumeClaim'],
   match: [

@@ -12,6 +12,7 @@ import { requestModel } from './request.ts';
 import { rolloutModel } from './rollout.ts';
 import { scalingModel } from './scaling.ts';
 import { serviceModel } from './service.ts';
+import { shutdownModel } from './shutdown.ts';
 import type { Snapshot } from '../view/snapshot.ts';
 import { startModel } from './start.ts';
 import { volumeModel } from './volume.ts';
@@ -45,6 +46,7 @@ const models = {
   start: startModel,
   life: lifeModel,
   service: serviceModel,
+  shutdown: shutdownModel,
   labels: labelsModel,
   clocks: clocksModel,
   rollout: rolloutModel,

@@ -63,6 +63,7 @@ export function subjectOf(given: View, object: Ref, record?: Effect): Subject | 
     case 'rollout':
     case 'scaling':
     case 'service':
+    case 'shutdown':
     case 'volume':
       return { ...view, ref: object };
     default:

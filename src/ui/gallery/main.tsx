@@ -22,7 +22,21 @@ import { closeUpCommands, diagramSelections, pictureStates, type PictureState } 
 import { markupOf, svgDocument } from '../pictures/image/film.ts';
 import { hexColor, traceShapes } from '../pictures/image/trace.ts';
 
-const models = { ...recorded, quorum: { name: 'quorum' } } as unknown as Record<string, CloseUp>;
+/** Only a lesson shows this one, so no story can provide its model. */
+const shutdown = {
+  name: 'shutdown',
+  pod: recorded.life.pod,
+  sigtermMs: 0,
+  lagMs: 900,
+  nodes: [
+    { name: 'w1', untilMs: 20 },
+    { name: 'w2', untilMs: 900 },
+  ],
+};
+const models = { ...recorded, shutdown, quorum: { name: 'quorum' } } as unknown as Record<
+  string,
+  CloseUp
+>;
 
 const selections = Object.fromEntries(
   Object.entries(diagramSelections).map(([name, prefix]) => [`details-${name}`, { name, prefix }]),

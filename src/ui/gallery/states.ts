@@ -76,7 +76,10 @@ export const closeUpCommands = {
   images: sh('echo FROM nginx > Dockerfile && docker build -t ann/site:1 .'),
   match: off('w2-k8s'),
   summary: hello,
-} satisfies Record<Exclude<CloseUp['name'], FigureName | 'quorum' | 'overview'>, Command>;
+} satisfies Record<
+  Exclude<CloseUp['name'], FigureName | 'quorum' | 'shutdown' | 'overview'>,
+  Command
+>;
 
 /** The diagrams of Details, each with the start of the id that has it in the state `applied`. */
 export const diagramSelections = {

@@ -16,6 +16,7 @@ import { Request } from './Request.tsx';
 import { Rollout } from './Rollout.tsx';
 import { Scaling } from './Scaling.tsx';
 import { Service } from './Service.tsx';
+import { Shutdown } from './Shutdown.tsx';
 import { Start } from './Start.tsx';
 import { Volume } from './Volume.tsx';
 import { Write } from './Write.tsx';
@@ -59,6 +60,7 @@ const views: {
   config: Config,
   change: Change,
   identity: Identity,
+  shutdown: Shutdown,
   backups: Backups,
   images: Images,
   chart: Chart,
