@@ -3,7 +3,7 @@ id: configuration
 k8s: '1.36'
 minutes: 9
 needs: [declare]
-covers: [ConfigMap, Secret, kubelet, encryption at rest, downward API]
+covers: [ConfigMap, Secret, kubelet, encryption at rest]
 docs: concepts/configuration/configmap/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: expose
 k8s: '1.36'
 minutes: 9
 needs: [declare]
-covers: [Service, ClusterIP, NodePort, LoadBalancer, endpoint, targetPort, port-forward]
+covers: [Service, ClusterIP, NodePort, LoadBalancer, endpoint, targetPort]
 docs: concepts/services-networking/service/
 setup:
   cluster: default

@@ -12,9 +12,10 @@ setup:
     - run: kubectl run web --image=nginx:1.27
     - run: kubectl run cache --image=redis:7
     - run: kubectl run blog --image=httpd:2.4
-    - run: 'quick=''{"spec":{"terminationGracePeriodSeconds":1}}''; say() { kubectl run $1 --image=busybox:1.37 --overrides=$quick -- sh -c "echo $2; sleep 86400"; }; say report ''the last report is written''; say mail-1 ''sent 12 mails''; say mail-2 ''error: the mailbox is full''; say mail-3 ''sent 9 mails''; say mail-4 ''sent 31 mails'''
+    - run: 'quick=''{"spec":{"terminationGracePeriodSeconds":1}}''; say() { kubectl run $1 --image=busybox:1.37 --overrides=$quick -- sh -c "echo $2; sleep 86400"; }; say mail-1 ''sent 12 mails''; say mail-2 ''error: the mailbox is full''; say mail-3 ''sent 9 mails''; say mail-4 ''sent 31 mails'''
+    - run: 'kubectl run report --image=busybox:1.37 -- sh -c "echo cannot open sales.csv; exit 1"'
     - {wait: 15s}
-  until: {pods: {mark: ready, count: 8}}
+  until: {pods: {mark: ready, count: 7}}
 steps:
   - id: get
     picture: terminal
@@ -62,13 +63,13 @@ steps:
         when: {printed: {text: No resources found, lacks: [kube-system, default]}}
   - id: describe
     picture: terminal
-    lit: [Pod/web]
+    lit: [Pod/report]
     checks:
-      - {id: events, printed: 'Restart Count:'}
-    solution: [{run: kubectl describe pod web}, {wait: 10s}]
+      - {id: events, printed: Back-off restarting}
+    solution: [{run: kubectl describe pod report}, {wait: 10s}]
     wrong:
       - id: summary
-        do: [{run: kubectl get pod web}]
+        do: [{run: kubectl get pod report}]
         when: {printed: RESTARTS}
   - id: exec
     picture: terminal
@@ -99,7 +100,7 @@ steps:
     picture: terminal
     lit: [Pod/report]
     checks:
-      - {id: read, printed: {text: the last report is written, by: logs}}
+      - {id: read, printed: {text: cannot open sales.csv, by: logs}}
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl logs report}, {wait: 10s}]
@@ -125,9 +126,6 @@ steps:
       - id: other-pod
         do: [{run: kubectl delete pod cache}]
         when: {pods: {names: [web, cache, blog, mail-1, mail-2, mail-3, mail-4], count: <7}}
-      - id: killed
-        do: [{run: kubectl exec report -- kill 1}]
-        when: [{ran: kill}, {not: {printed: [not found, unknown]}}]
   - id: now-you
     lit: [Pod/mail-*]
     checks:

@@ -1,7 +1,7 @@
 format: 1
 id: only-api-server
 k8s: '1.36'
-minutes: 7
+minutes: 8
 needs: [who-does-what]
 covers: [API server, watch, etcd]
 docs: concepts/architecture/control-plane-node-communication/
@@ -76,7 +76,13 @@ steps:
           - {process: {machine: m-k8s, name: kube-apiserver}}
           - {object: {kind: Deployment, name: web, replicas: 2}}
           - {idle: 12s}
+  - id: watch
+    picture: terminal
+    checks:
+      - {id: streamed, printed: {text: MODIFIED, by: watch}}
+    solution: [{run: kubectl scale deployment web --replicas=5 && kubectl get pods --watch --output-watch-events --request-timeout=5s}, {wait: 20s}]
   - id: now-you
+    picture: machines
     lit: [m-k8s]
     checks:
       - {id: stopped, etcd: {healthy: 0, leader: false}, for: 5s}
@@ -100,3 +106,6 @@ steps:
       - id: killed
         do: [{kill: m-k8s/etcd}]
         when: [{fault: {kind: kill, process: etcd}}, {unmet: stopped}]
+      - id: mirror
+        do: [{run: kubectl delete pod etcd-m-k8s -n kube-system}]
+        when: [{printed: '"etcd-m-k8s" deleted'}, {fault: {process: etcd, count: 0}}]

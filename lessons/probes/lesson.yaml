@@ -3,7 +3,7 @@ id: probes
 k8s: '1.36'
 minutes: 8
 needs: [expose]
-covers: [probe, readiness probe, liveness probe, startup probe]
+covers: [probe, readiness probe, liveness probe]
 docs: tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
 setup:
   cluster: default

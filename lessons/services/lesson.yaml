@@ -12,7 +12,7 @@ setup:
   until: {pods: {mark: ready, count: 3}}
 steps:
   - id: rules
-    picture: terminal
+    picture: service
     layer: network
     lit: [Service/web, app=web]
     checks:
