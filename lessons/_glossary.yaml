@@ -499,6 +499,11 @@
   means:
     en: A hook that runs before a container is sent SIGTERM.
     ko: 컨테이너에 SIGTERM을 보내기 전에 실행하는 훅이에요.
+- en: SIGTERM
+  ko: SIGTERM
+  means:
+    en: The signal that asks a process to finish its work and exit.
+    ko: 프로세스에 하던 일을 마치고 종료하라고 요청하는 신호예요.
 - en: grace period
   ko: 유예 기간
   means:
@@ -1063,3 +1068,13 @@
   means:
     en: Passes a pod's own fields to its containers as variables or files.
     ko: 파드 자신의 정보를 환경 변수나 파일로 컨테이너에 전달해요.
+- en: monolith
+  ko: 모놀리스
+  means:
+    en: An application that is built and deployed as one large program.
+    ko: 큰 프로그램 하나로 빌드하고 배포하는 애플리케이션이에요.
+- en: mirror pod
+  ko: 미러 파드
+  means:
+    en: A static pod's read-only copy in the API. Deleting it doesn't stop the containers.
+    ko: API에 보이는 스태틱 파드의 읽기 전용 사본이에요. 삭제해도 컨테이너는 멈추지 않아요.

@@ -64,6 +64,7 @@ steps:
     opens: [m-k8s]
     ask: {options: [start, bind, store, address, pod], order: [store, pod, bind, address, start]}
   - id: messages
+    review: false
     picture: sequence
     ask: {options: [field, node, set], answer: field}
   - id: now-you

@@ -3,7 +3,7 @@ id: rollout
 k8s: '1.36'
 minutes: 10
 needs: [probes, images]
-covers: [rolling update, rollout, rollback, preStop, grace period]
+covers: [rolling update, rollout, rollback, SIGTERM, preStop, grace period]
 docs: concepts/workloads/controllers/deployment/
 setup:
   cluster: default

@@ -97,6 +97,7 @@ steps:
           - run: kubectl drain w1-k8s
         when: {printed: 'cannot delete DaemonSet'}
   - id: now-you
+    review: false
     picture: machines
     lit: [w1-k8s]
     draws: workers

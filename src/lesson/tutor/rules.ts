@@ -48,7 +48,7 @@ export const ruleTexts = defineTexts('tutor', {
   },
   skipped: {
     en: 'That’s the right command, but you skipped something before it.',
-    ko: '맞는 명령이지만, 그 앞의 일을 건너뛰었어요.',
+    ko: '맞는 명령이지만, 먼저 해야 할 작업이 남아 있어요.',
   },
   again: {
     en: 'That command is right, but it ran too early.',

@@ -116,6 +116,7 @@ const texts = defineTexts('explain.obstacle', {
     en: 'etcd has {{left}} of {{members}} members, and needs {{needed}}',
     ko: 'etcd 멤버가 {{members}}개 중 {{left}}개뿐인데, {{needed}}개가 필요해요',
   },
+  onlyMemberDown: { en: 'etcd’s only member is down', ko: '하나뿐인 etcd 멤버가 멈췄어요' },
   electing: { en: 'etcd is electing a leader', ko: 'etcd가 리더를 선출하는 중이에요' },
   failover: {
     en: 'The next {{program, part}} has to wait for the Lease to expire',
@@ -204,7 +205,7 @@ function describeState(blocker: Blocker, now: Snapshot): Sentence | undefined {
   const { together, size } = readControlPlane(now.application().infrastructure).etcd;
   switch (blocker.state) {
     case 'no-quorum':
-      if (size === 1 && blocker.outages.length > 0) return undefined;
+      if (size === 1) return blocker.outages.length > 0 ? undefined : texts.onlyMemberDown();
       return texts.noQuorum({ left: together.length, members: size, needed: quorumOf(size) });
     case 'electing':
       return texts.electing();

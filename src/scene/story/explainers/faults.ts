@@ -88,6 +88,10 @@ const texts = defineTexts('explain.faults', {
     en: 'etcd has {{left}} of {{members}} members and needs {{needed}}, so it can store nothing.',
     ko: 'etcd 멤버가 {{members}}개 중 {{left}}개뿐이에요. {{needed}}개가 필요해서 아무것도 저장할 수 없어요.',
   },
+  onlyMemberLost: {
+    en: 'etcd’s only member is down, so the cluster can’t store any changes.',
+    ko: '하나뿐인 etcd 멤버가 멈춰서 변경 사항을 저장할 수 없어요.',
+  },
   quorumBack: {
     en: 'etcd has a quorum again: {{left}} of {{members}} members are connected.',
     ko: 'etcd가 쿼럼을 회복해요. 멤버 {{members}}개 중 {{left}}개가 연결돼 있어요.',
@@ -237,7 +241,11 @@ function* quorumSteps(earlier: Snapshot, now: Snapshot): Iterable<Draft> {
     highlighted: members.map((each) => componentElementId(each, 'etcd')),
   } as const;
   if (together.length < needed)
-    return yield { ...step, sentence: texts.quorumLost(params), about: texts.aboutLost() };
+    return yield {
+      ...step,
+      sentence: members.length === 1 ? texts.onlyMemberLost() : texts.quorumLost(params),
+      about: texts.aboutLost(),
+    };
 
   const text = leader === '' || together.includes(leader) ? texts.quorumKept : texts.leaderLost;
   yield { ...step, sentence: text(params), about: texts.aboutQuorum() };
