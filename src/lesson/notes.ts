@@ -54,25 +54,35 @@ const diff = (name: string, lines: readonly string[]): NoteBlock => ({
   lines: lines.map((text) => ({ text, isMarked: text.startsWith('+') })),
 });
 
+const asLines = (text: string): string => (text === '' ? '' : `${text.trimEnd()}\n`);
+
 const wholeFile = (name: string, text = ''): NoteBlock => ({
   kind: 'file',
   name,
   lines: excerpt(text, []),
 });
 
-/** Fills the gaps of a command from the step's solution. */
-function complete(line: string, step: LessonStep | undefined): string {
+/** Fills the gaps of a command from the step's solution, leaving out the commands in `given`. */
+function complete(line: string, step: LessonStep | undefined, given: readonly string[]): string {
   const pattern = new RegExp(`^${line.split(gap).map(escapeRegExp).join('.+')}$`);
   const solved = step?.solution.flatMap((action) => {
     if (action.do === 'apply') return `kubectl apply -f ${action.file}`;
     return action.do === 'run' ? action.line : [];
   });
 
-  return solved?.find((each) => pattern.test(each)) ?? line;
+  const matching = solved?.filter((each) => pattern.test(each)) ?? [];
+  return matching.find((each) => !given.includes(each)) ?? matching[0] ?? line;
 }
+
+/** A machine that is given by its role, such as `@etcd-leader`, becomes a placeholder. */
+const nameOf = (machine: string): string => machine.replace(/^@(.*)/, '<$1>');
 
 /** Gives each command a block of its own, and drops the embedded clusters. */
 function toNoteBlocks(blocks: readonly Block[], step?: LessonStep): readonly NoteBlock[] {
+  const given = blocks
+    .flatMap((block) => (block.kind === 'paragraph' ? block.inlines : []))
+    .flatMap((inline) => (inline.kind === 'run' ? inline.line : []));
+
   return blocks.flatMap((block) => {
     if (block.kind === 'scene') return [];
     if (block.kind !== 'paragraph') return [block];
@@ -81,7 +91,7 @@ function toNoteBlocks(blocks: readonly Block[], step?: LessonStep): readonly Not
     let words: Inline[] | undefined;
     for (const inline of block.inlines) {
       if ('line' in inline) {
-        parts.push(code(complete(inline.line, step)));
+        parts.push(code(complete(inline.line, step, given)));
         words = undefined;
       } else if (words !== undefined) words.push(inline);
       else if (inline.kind !== 'text' || /\p{L}/u.test(inline.text)) {
@@ -99,10 +109,19 @@ function describeTyping(action: DemoAction, { files }: Lesson): readonly NoteBlo
   switch (action.do) {
     case 'run':
       return [
-        code(action.machine === 'laptop' ? action.line : `# ${action.machine}\n${action.line}`),
+        code(
+          action.machine === 'laptop' ? action.line : `# ${nameOf(action.machine)}\n${action.line}`,
+        ),
       ];
-    case 'paste':
-      return [code(action.line)];
+    case 'one-of':
+      return [
+        {
+          kind: 'list',
+          items: action.actions.flatMap((each) =>
+            each.do === 'run' ? [[{ kind: 'code', text: each.line }]] : [],
+          ),
+        },
+      ];
     case 'apply': {
       if (!isHidden(action.file)) return [code(`kubectl apply -f ${action.file}`)];
 
@@ -119,9 +138,7 @@ function describeTyping(action: DemoAction, { files }: Lesson): readonly NoteBlo
       return [
         diff(
           '',
-          action.replace.flatMap(([before, after]) =>
-            diffOf(`${before.trimEnd()}\n`, `${after.trimEnd()}\n`),
-          ),
+          action.replace.flatMap(([before, after]) => diffOf(asLines(before), asLines(after))),
         ),
       ];
     default:
@@ -141,10 +158,12 @@ function describeClick(action: DemoAction): readonly NoteBlock[] {
     },
   ];
 
-  // A machine that is given by its role has no name to print.
-  if (!('machine' in action) || action.machine.startsWith('@')) return [];
-  if (action.do === 'power') return entry(action.on ? 'powerOn' : 'powerOff', action.machine);
-  return 'process' in action ? entry(action.do, `${action.process} (${action.machine})`) : [];
+  if (!('machine' in action)) return [];
+
+  const machine = nameOf(action.machine);
+  if (action.do === 'power') return entry(action.on ? 'powerOn' : 'powerOff', machine);
+  if (action.do === 'isolate') return entry('isolate', machine);
+  return 'process' in action ? entry(action.do, `${action.process} (${machine})`) : [];
 }
 
 /** The step's solution, unless the text has all of its commands already. */
@@ -154,7 +173,9 @@ function solutionOf(
   text: readonly NoteBlock[],
 ): readonly NoteBlock[] {
   const printed = text.flatMap((block) => (block.kind === 'code' ? block.text : [])).join(' && ');
-  const solution = demoOf(step).flatMap((action) => [
+  // A page has no terminal to copy from, so it shows the script instead of such a demo.
+  const pastes = step.demo.some((action) => action.do === 'paste');
+  const solution = (pastes ? step.solution : demoOf(step)).flatMap((action) => [
     ...describeTyping(action, lesson),
     // Any other step's text says what to click.
     ...(step.id === nowYou ? describeClick(action) : []),

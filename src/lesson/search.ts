@@ -77,7 +77,13 @@ function stemsOf(text: string): readonly string[] {
 const sourceOf = (stem: string): string =>
   (/^[a-z]{1,4}$/i.test(stem) ? '\\b' : '') + escapeRegExp(stem);
 
-const namesOf = ({ en, ko, aliases = [] }: Term): readonly string[] => [en, ko, ...aliases];
+const namesOf = ({ en, ko, aliases = [] }: Term): readonly string[] => [
+  en,
+  // People type ServiceAccount as two words.
+  en.replace(/(?<=[a-z]{2})(?=[A-Z])/g, ' '),
+  ko,
+  ...aliases,
+];
 
 const weightIn = (text: string, words: readonly Word[]): number =>
   words.reduce((sum, { pattern, weight }) => sum + (pattern.test(text) ? weight : 0), 0);
