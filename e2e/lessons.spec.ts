@@ -382,14 +382,17 @@ test.describe('by hand', () => {
     const { page } = terrarium;
     await terrarium.open('#progress=one-computer,no-such-lesson');
     await page.locator('[data-answer="yes"]').click();
+    await page.locator('[data-chapter="from-zero"]').click();
     await expect(page.locator('[data-lesson="one-computer"]')).toHaveAttribute('data-done', 'true');
     await terrarium.open('#progress=dns,declare:less');
     await page.locator('[data-answer="yes"]').click();
+    await page.locator('[data-chapter="majorities"]').click();
     await expect(page.locator('[data-lesson="dns"]')).toHaveAttribute('data-done', 'true');
     await terrarium.press('lesson:course.carry');
     await expect(
       page.getByRole('textbox', { name: terrarium.t('lesson:course.carry') }),
     ).toHaveValue(/#progress=one-computer,dns,declare:less$/);
+    await page.locator('[data-chapter="from-zero"]').click();
     await page.locator('[data-lesson="declare"]').click();
     await expect(
       page.locator('[data-step="less"] [data-goal-picture] [data-kind="surplus"]'),

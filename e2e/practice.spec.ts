@@ -160,11 +160,12 @@ test(
     await expect(page.locator('[data-score]')).toHaveAttribute('data-score', '8');
     await expect(results.first()).toContainText('0.33');
     await page.locator('[data-shelf="course"]').click();
-    await expect(
-      page.locator('[data-standing] tbody tr', { hasText: /1\/\d+1$/ }).first(),
-    ).toBeVisible();
     await expect(page.locator('[data-due] [data-lesson]').first()).toBeVisible();
     await expect(page.locator(`[data-due] [data-lesson="${id}"]`)).toHaveCount(0);
+
+    await page.locator('[data-shelf="tasks"]').click();
+    await page.locator('[data-chapter]:has([data-done="true"])').click();
+    await expect(page.locator(`[data-lesson="${id}"]`)).toHaveAttribute('data-alone', 'true');
     expect(terrarium.errors).toEqual([]);
   },
 );

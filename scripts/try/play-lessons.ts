@@ -6,6 +6,7 @@
 //   --thorough  also plays more seeds, a slow learner and a slow page
 //   --printed   runs the commands that the text prints, and tries nothing else. Part of --thorough
 //   --slow      plays the lesson as the page does, at one frame a second, and tries nothing else
+//   --review    opens each step that a review can offer by itself, and solves it. Part of --thorough
 //   --stamp     records that the Korean text matches the English one, and plays nothing
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -15,7 +16,7 @@ import { verifiedSeeds } from '#lesson/on-call.ts';
 import { parseLesson } from '#lesson/parse-lesson.ts';
 import { filesOf, fingerprintOf, folderOf, folders } from '#lesson/testing/folders.ts';
 import type { HeadlessPage } from '#lesson/testing/headless-page.ts';
-import { playSlowly } from '#lesson/testing/learner.ts';
+import { findBrokenReviews, playSlowly } from '#lesson/testing/learner.ts';
 import { commandsIn, play, type Played } from '#lesson/testing/play.ts';
 import { findBrokenCommands } from '#lesson/testing/printed-commands.ts';
 import { watchLit } from '#lesson/testing/unlit.ts';
@@ -25,7 +26,15 @@ import { readCommit, sampleLessons } from '../testing/lesson-sample.ts';
 const flag = { type: 'boolean', default: false } as const;
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { verbose: flag, once: flag, thorough: flag, slow: flag, stamp: flag, printed: flag },
+  options: {
+    verbose: flag,
+    once: flag,
+    thorough: flag,
+    slow: flag,
+    stamp: flag,
+    printed: flag,
+    review: flag,
+  },
 });
 
 /** About five lessons. A commit that touches every lesson must not exceed CI's time. */
@@ -97,7 +106,8 @@ function seedsOf(lesson: Lesson): readonly number[] {
 
 function* findFailures(lesson: Lesson): Iterable<string> {
   if (values.printed || values.thorough) yield* findBrokenCommands(lesson);
-  if (values.printed) return;
+  if (values.review || values.thorough) yield* findBrokenReviews(lesson);
+  if (values.printed || values.review) return;
 
   if (values.verbose) return yield* failuresOf(`seed ${lesson.setup.seed}`, playAloud(lesson));
 

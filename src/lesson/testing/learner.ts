@@ -5,6 +5,7 @@ import type { TrialOutcome } from '#session/protocol.ts';
 import type { Attempt, SavedStep } from '../attempt.ts';
 import type { Lesson } from '../lesson.ts';
 import { LessonMachine } from '../machine.ts';
+import { reviewableSteps, withoutPredictions } from '../review.ts';
 import { HeadlessPage } from './headless-page.ts';
 
 /** The maximum duration of any step in the course, in virtual milliseconds. */
@@ -146,4 +147,21 @@ export function playSlowly(lesson: Lesson): string | undefined {
   }
 
   return undefined;
+}
+
+/** Opens each step that a review can offer, as the page does, and solves it. */
+export function* findBrokenReviews(original: Lesson): Iterable<string> {
+  for (const { lesson, step } of reviewableSteps(withoutPredictions(original))) {
+    const learner = new Learner(lesson);
+    learner.machine.open({ step: lesson.steps.indexOf(step), answers: {} });
+    learner.awaitStep();
+    learner.pass(3000);
+
+    const { step: shown, attempt } = learner.machine.state;
+    if (shown?.step !== step) yield `review: ${step.id} doesn't open`;
+    else if (shown.done || attempt.wasHelped)
+      yield `review: ${step.id} is decided before the learner acts`;
+    else if (!learner.solveStep()) yield `review: ${step.id} can't be solved`;
+    else if (learner.judged.length !== 1) yield `review: ${step.id} doesn't get one verdict`;
+  }
 }

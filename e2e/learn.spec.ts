@@ -1,0 +1,97 @@
+// Learn: the course on one screen, notes, search and reviews.
+import { expect as soon, paintFlat, test } from './page.ts';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.beforeEach(({ page }) => page.addInitScript(paintFlat, true));
+
+/** Many waits here include cluster startup. */
+const expect = soon.configure({ timeout: 60_000 });
+
+test('a search leads to notes, whose steps open in the player @everywhere', async ({
+  page,
+  terrarium,
+}) => {
+  if (!terrarium.phone) await page.setViewportSize({ width: 1366, height: 650 });
+  await terrarium.open('?notes=rollout');
+  await expect(page.locator('[data-section="bad"]')).toContainText('nginx=nginx:1.99');
+  await expect(page.locator('[data-notes] details[open]')).toHaveCount(0);
+
+  await page.locator('[data-close-notes]').click();
+  await expect(page.locator('[data-chapter]')).toHaveCount(10);
+  await expect(page.locator('[data-chapter="ship"]')).toHaveAttribute('aria-expanded', 'true');
+  if (!terrarium.phone)
+    await expect(page.locator('[data-chapter]').last()).toBeInViewport({ ratio: 1 });
+  expect(await terrarium.axe()).toEqual([]);
+
+  const results = page.locator('[data-search-results] a');
+  await page.locator('[data-search-course]').fill('sigterm');
+  await expect(results.first()).toHaveAttribute('data-open-notes', 'glossary');
+  await results.nth(1).click();
+  await expect(page.locator('[data-section="stop"] mark')).toBeInViewport();
+  await expect(page).toHaveURL(/notes=rollout/);
+  expect(await terrarium.axe()).toEqual([]);
+
+  await page.locator('[data-try-step="predict"]').click();
+  await page.locator('[data-option="serve"]').click();
+  await page.locator('[data-next]').click();
+  await expect(page.locator('[data-section="predict"] details[open]')).toBeInViewport();
+});
+
+test('a missed question returns the next day, and not the day after', async ({
+  page,
+  terrarium,
+}) => {
+  const savedPlace = () =>
+    page.evaluate(() => JSON.parse(localStorage.getItem('terrarium.lessons') ?? '{}').left.tour);
+  const returnOnDay = async (day: number) => {
+    await page.evaluate((days) => localStorage.setItem('test.day', String(days)), day);
+    await page.goto('about:blank');
+    await terrarium.open();
+  };
+
+  // Each day begins at noon, so the test never crosses midnight.
+  await page.addInitScript(() => {
+    if (location.protocol === 'about:') return;
+
+    const noon = Date.UTC(2030, 0, 1 + Number(localStorage.getItem('test.day')), 12);
+    Date.now = () => noon + Math.floor(performance.now());
+  });
+  await terrarium.open('#lesson=tour');
+  await page.locator('[data-option="nobody"]').click();
+  await page.locator('[data-next]').click();
+  await page.locator('[data-step="kubelet"] [data-all-lessons]').click();
+  await expect(page.locator('[data-next-review="1"]')).toBeVisible();
+
+  const place = await savedPlace();
+  await returnOnDay(1);
+  await page.locator('[data-welcome] [data-review]').click();
+  await page.locator('[data-step="pod"] [data-option="node"]').click();
+  await expect(page.locator('[data-guess="answered"]')).toContainText('The kubelet watches');
+  await page.locator('[data-next]').click();
+  await expect(page.locator('[data-next-review="3"]')).toBeVisible();
+  expect(await savedPlace()).toEqual(place);
+
+  await returnOnDay(2);
+  await page.locator('[data-lessons]').click();
+  await expect(page.locator('[data-next-review="2"]')).toBeVisible();
+  await expect(page.locator('[data-review]')).toHaveCount(0);
+});
+
+test('a lesson’s editor stays open until its file is accepted @long', async ({
+  page,
+  terrarium,
+}) => {
+  const editor = page.locator('[data-editor]');
+  const apply = page.getByRole('button', { name: terrarium.t('panels:editor.apply'), exact: true });
+  await terrarium.open('?lesson=first-manifest&step=6');
+  await page.locator('[data-step="mend"] [data-manifest] button').click();
+  await apply.click();
+  await expect(page.locator('[data-tutor]').first()).toBeVisible();
+  await expect(editor).toBeVisible();
+
+  await editor
+    .locator('textarea')
+    .fill('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: fine}\n');
+  await apply.click();
+  await expect(editor).toBeHidden();
+});

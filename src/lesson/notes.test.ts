@@ -1,0 +1,108 @@
+// Tests the notes of the whole course, and the search over them.
+import { describe, expect, it } from 'vitest';
+import { gap, type Inline, type Lesson, type LessonProse } from './lesson.ts';
+import { hasSeenAnswer, notesOf } from './notes.ts';
+import { parseLesson } from './parse-lesson.ts';
+import { CourseSearch } from './search.ts';
+import { filesOf, readGlossary, readOrder } from './testing/folders.ts';
+
+const glossary = readGlossary();
+const course = readOrder()
+  .flatMap(({ lessons }) => lessons)
+  .map((id) => parseLesson(filesOf(id)).value as Lesson);
+
+const pagesIn = (language: string) =>
+  course.map((lesson) => notesOf(lesson, lesson.prose[language] as LessonProse));
+const toText = (inlines: readonly Inline[]) =>
+  inlines.map((each) => ('text' in each ? each.text : '')).join('');
+
+const english = pagesIn('en');
+const sections = english.flatMap((page) => page.sections);
+const blocks = sections.flatMap((section) => [...section.blocks, ...section.answer]);
+const commands = blocks.flatMap((block) => (block.kind === 'code' ? block.text : []));
+const sectionAt = (lesson: string, step: string) =>
+  english.find(({ id }) => id === lesson)?.sections.find(({ id }) => id === step);
+
+it('has whole commands, and a solution for every exercise', () => {
+  expect(commands.filter((line) => gap.test(line))).toEqual([]);
+  expect(sectionAt('persistent-volumes', 'bind')?.blocks).toContainEqual({
+    kind: 'code',
+    text: 'kubectl get pvc',
+  });
+  expect(sections.filter(({ id, answer }) => id === 'now-you' && answer.length < 2)).toEqual([]);
+});
+
+it('leaves out recall steps, goals, wrong options and replies', () => {
+  expect(JSON.stringify(english)).not.toMatch(
+    /Quick review|Three old pods keep|the site goes down|A restart adds a revision/,
+  );
+});
+
+it('folds a prediction’s answer until the step that tests it is done', () => {
+  const rollout = course.find(({ id }) => id === 'rollout') as Lesson;
+  expect([2, 3].map((reached) => hasSeenAnswer(rollout, 'predict', reached))).toEqual([
+    false,
+    true,
+  ]);
+  expect(JSON.stringify(sectionAt('rollout', 'bad')?.answer)).toContain('stalled');
+});
+
+describe.each(['en', 'ko'])('the search in %s', (language) => {
+  const search = new CourseSearch(pagesIn(language), glossary, toText);
+
+  it('defines every term first, by either of its names', () => {
+    const missed = glossary.flatMap((term) =>
+      (['en', 'ko'] as const)
+        .filter(
+          (key) => search.find(term[key]).terms[0]?.[key].toLowerCase() !== term[key].toLowerCase(),
+        )
+        .map((key) => term[key]),
+    );
+    expect(missed).toEqual([]);
+  });
+
+  it('finds every field, flag and command of the English text', () => {
+    const names = blocks.flatMap((block) => {
+      if (block.kind === 'file')
+        return block.lines.flatMap(
+          ({ text, isMarked }) => (isMarked && /\w+(?=:)/.exec(text)) || [],
+        );
+      if (block.kind === 'code') return block.text.match(/^\w+ [a-z]\S+|--[a-z-]+/g) ?? [];
+      if (block.kind !== 'paragraph') return [];
+      // Placeholders are translated.
+      return block.inlines.flatMap((each) =>
+        each.kind === 'code' && !each.text.includes('<') ? each.text : [],
+      );
+    });
+    const isFound = (name: string) =>
+      search
+        .find(name)
+        .hits.some(({ passage }) => passage.text.toLowerCase().includes(name.toLowerCase()));
+
+    expect(new Set(names).size).toBeGreaterThan(300);
+    expect([...new Set(names)].filter((name) => !isFound(name))).toEqual([]);
+  });
+
+  it.each([
+    ['maxSurge', 'rollout'],
+    ['rollout undo', 'rollout'],
+    ['SIGTERM', 'rollout'],
+    ['RBAC', 'least-privilege'],
+    ['service account', 'least-privilege'],
+    ['quorum', 'majority'],
+    ['정족수', 'majority'],
+    ['pdb', 'upgrade'],
+    ['dynamic provisioning', 'persistent-volumes'],
+    ['Helm', 'helm'],
+    ['secrets', 'configuration'],
+    ['시크릿', 'configuration'],
+    ['DNS', 'dns'],
+    ['backup etcd', 'snapshot'],
+  ])('leads from %s to %s', (query, id) => {
+    expect(search.find(query).hits[0]?.notes.id).toBe(id);
+  });
+
+  it.each(['', ' ', 'zzzz', '(([\\'])('finds nothing for %j', (query) => {
+    expect(search.find(query)).toMatchObject({ terms: [], hits: [] });
+  });
+});
