@@ -1,5 +1,6 @@
 // Measures how long a learner waits after clicking a lesson, an incident or a task. All are opened
 // in sequence in the same page. Also measures how soon a step's close-up follows its text.
+import type { Locator } from '@playwright/test';
 import { startCpuWatch, withPage } from './browser.ts';
 
 const every = Number(process.env['BENCH_EVERY'] ?? 8);
@@ -29,11 +30,17 @@ export const measureLessons = (): Promise<Record<string, number>> =>
     for (const shelf of ['course', 'tasks', 'onCall']) {
       await page.locator(`[data-shelf="${shelf}"]`).click();
 
-      const ids = await page
-        .locator('[data-lesson]')
-        .evaluateAll((all) => all.map((each) => each.getAttribute('data-lesson') ?? ''));
+      const entries: { readonly chapter: Locator; readonly id: string }[] = [];
+      await page.locator('[data-chapter]').first().waitFor();
+      for (const chapter of await page.locator('[data-chapter]').all()) {
+        await chapter.click();
+        for (const row of await page.locator('li > [data-lesson]').all())
+          entries.push({ chapter, id: (await row.getAttribute('data-lesson')) ?? '' });
+      }
 
-      for (const id of ids.filter((_, at) => at % every === 0)) {
+      for (const { chapter, id } of entries.filter((_, at) => at % every === 0)) {
+        await chapter.click();
+
         const cpuMs = await startCpuWatch(browser);
         times.push({ id, ms: await page.evaluate(timeClick, id) });
         cpuTimes.push(await cpuMs());

@@ -13,6 +13,7 @@ import { measureApps } from './apps.ts';
 import { measureCloseUps } from './close-ups.ts';
 import { measurePage } from './page.ts';
 import { measureRaft } from './raft.ts';
+import { measureLearn } from './learn.ts';
 import { measureRecovery } from './recovery.ts';
 import { measureAfterReading, measureSpareFrames } from './after-reading.ts';
 import { measureReload } from './reload.ts';
@@ -160,6 +161,12 @@ export const measurements: readonly Measurement[] = [
     figures: ['lessonReadyMs', 'lessonReadyCpuMs', 'lessonReadyWorstMs'],
     isUsual: true,
     measure: measureLessons,
+  },
+  {
+    name: 'learn',
+    what: 'From the click on Learn until its chapters are there, and the slowest key of a search. The aim for a key is two frames',
+    figures: ['learnOpenMs', 'searchKeyWorstMs'],
+    measure: measureLearn,
   },
   {
     name: 'step-pictures',
