@@ -130,11 +130,14 @@ export class CourseSearch {
     if (stems.length === 0) return { terms: [], hits: [], highlight: undefined };
 
     const words = this.weigh(stems);
-    const phrase = new RegExp(sourceOf(query.trim()), 'i');
+    // The query as it was typed counts extra, and more so at the start of a word.
+    const phrases = ['', '(?<![a-z])'].map(
+      (start) => new RegExp(start + escapeRegExp(query.trim()), 'i'),
+    );
     const sources = words.map(({ pattern }) => pattern.source).join('|');
     return {
       terms: this.findTerms(query, stems.join(' ')),
-      hits: this.findHits(words, phrase),
+      hits: this.findHits(words, phrases),
       highlight: new RegExp(`((?:${sources})[a-z]*)`, 'i'),
     };
   }
@@ -182,11 +185,11 @@ export class CourseSearch {
     });
   }
 
-  private findHits(words: readonly Word[], phrase: RegExp): readonly Hit[] {
+  private findHits(words: readonly Word[], phrases: readonly RegExp[]): readonly Hit[] {
     const total = words.reduce((sum, { weight }) => sum + weight, 0);
     const shareOf = (text: string) => weightIn(text, words) / total;
     const scoreOf = ({ text, isCode }: Passage) =>
-      (shareOf(text) + Number(phrase.test(text))) * (isCode ? 0.9 : 1);
+      (shareOf(text) + phrases.filter((each) => each.test(text)).length / 2) * (isCode ? 0.9 : 1);
 
     const scored = this.sections.flatMap(({ notes, id, passages, text, topic }) => {
       const share = shareOf(`${topic}\n${text}`);
@@ -196,7 +199,7 @@ export class CourseSearch {
       const scores = passages.map(scoreOf);
       const best = Math.max(...scores);
       const passage = passages[scores.indexOf(best)];
-      const score = 3 * share + shareOf(text) + best + shareOf(topic) + shareOf(notes.title) / 2;
+      const score = 3 * share + shareOf(text) + best + shareOf(topic) + 0.6 * shareOf(notes.title);
       return passage === undefined ? [] : [{ notes, section: id, passage, score }];
     });
 
