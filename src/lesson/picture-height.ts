@@ -2,7 +2,7 @@
 // allows for the tallest state that each kind usually reaches.
 import { detailAt, hasCommand } from './controls.ts';
 import type { Lesson, MapDetail } from './lesson.ts';
-import { pictureAt } from './staging.ts';
+import { excerpt, pictureAt } from './staging.ts';
 
 const mapHeights: Readonly<Record<MapDetail, number>> = {
   hosts: 200,
@@ -42,6 +42,15 @@ export function pictureHeightAt(lesson: Lesson, index: number): number {
   };
 
   return Math.max(...[picture, staging.reveals, staging.holds?.closeUp].map(heightOf));
+}
+
+/** A manifest's height is known in advance, so a phone's card can have what it doesn't need. */
+export function manifestHeightAt({ steps, files }: Lesson, index: number): number | undefined {
+  const { picture, manifest } = steps[index]?.staging ?? {};
+  if (picture !== 'manifest' || manifest === undefined) return undefined;
+
+  const [frameHeight, lineHeight] = [90, 21];
+  return frameHeight + lineHeight * excerpt(files[manifest.file] ?? '', manifest.marks).length;
 }
 
 /** The tallest picture that has to share the window with a command's output. */

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, useState, type CSSProperties, type RefObject } from 'react';
 import { X } from 'lucide-react';
 import { defineTexts } from '#actions/text.ts';
-import { pictureHeightAt } from '#lesson/picture-height.ts';
+import { manifestHeightAt, pictureHeightAt } from '#lesson/picture-height.ts';
 import { IconButton } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { useTranslation } from '../../i18n/translate.ts';
@@ -207,7 +207,13 @@ function Border({ dock, onResize }: BorderProps) {
 /** Tells the phone's style sheet how tall the step's picture is. It goes beside the picture. */
 export function PhonePictureHeight() {
   const marker = useRef<HTMLSpanElement>(null);
-  const expected = useExpectedHeight();
+  const usual = useExpectedHeight();
+  const ofManifest = useLesson(({ lesson, stepIndex, step }) =>
+    lesson && step?.done === false && step.checks.length > 0
+      ? manifestHeightAt(lesson, stepIndex)
+      : undefined,
+  );
+  const expected = ofManifest ?? usual;
   // The card needs its room back for the outcome, and the picture has calmed down by then.
   const isDone = useLesson(({ step }) => step?.done === true && step.checks.length > 0);
   const needed = useNeededHeight(marker, `${useStepKey()} ${isDone}`);

@@ -23,7 +23,10 @@ export function LessonPanel() {
   useEffect(() => page.errors.catch(page.lesson.loadLibrary()), [page]);
   useRoomForTerminal(lesson);
 
-  const hasTool = useView(({ recent }) => frontOf(recent, columnTabs) !== 'card');
+  const hasTool = useView(({ recent, selected }) => {
+    const front = frontOf(recent, columnTabs);
+    return front === 'details' ? selected !== undefined : front === 'browser' || front === 'etcd';
+  });
   const isAboveTool = useIsWide() && hasTool;
   const prose = lesson === undefined ? undefined : proseOf(lesson, language);
   const isTaken = phase !== 'list' && lesson !== undefined && prose !== undefined;
