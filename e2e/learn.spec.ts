@@ -21,7 +21,7 @@ test('a search leads to notes, whose steps open in the player @everywhere', asyn
   await expect(page.locator('[data-chapter="ship"]')).toHaveAttribute('aria-expanded', 'true');
   if (!terrarium.phone)
     await expect(page.locator('[data-chapter]').last()).toBeInViewport({ ratio: 1 });
-  expect(await terrarium.axe()).toEqual([]);
+  await terrarium.expectAccessible();
 
   const results = page.locator('[data-search-results] a');
   await page.locator('[data-search-course]').fill('sigterm');
@@ -29,7 +29,7 @@ test('a search leads to notes, whose steps open in the player @everywhere', asyn
   await results.nth(1).click();
   await expect(page.locator('[data-section="stop"] mark')).toBeInViewport();
   await expect(page).toHaveURL(/notes=rollout/);
-  expect(await terrarium.axe()).toEqual([]);
+  await terrarium.expectAccessible();
 
   await page.locator('[data-try-step="predict"]').click();
   await page.locator('[data-option="serve"]').click();

@@ -75,3 +75,11 @@ it('refuses a lesson that lacks a told text in one language', () => {
     { file: 'ko.md', message: expect.stringContaining('old-claim') as string },
   ]);
 });
+
+it('says that a role grants too much, and lists what', () => {
+  const body = parseLesson(filesOf('forbidden')).value?.steps[0]?.checks[1]?.body as Try;
+  const output = 'jobs.batch      []      []      [get list watch]';
+
+  expect(say(body, output)).toMatch(/^That grants too much/);
+  expect(splitOutput(body, output).printed).toBe('jobs.batch: get list watch');
+});
