@@ -27,5 +27,6 @@ it('knows every kind and field in a lesson’s manifests, once its CRDs are inst
   expect(marked).toEqual([
     'debugging/old.yaml: yaml.unknown-kind',
     'first-manifest/mail.yaml: yaml.syntax',
+    'old-file/web.yaml: yaml.unknown-kind',
   ]);
 });

@@ -33,7 +33,7 @@ it('shows a marked line with what it holds, what holds it, and its kind', () => 
 
 it.each([
   ['picture: machines', 'picture: map', 'one of machines'],
-  ['draws: machines', 'reveals: apps', 'one of '],
+  ['draws: machines', 'reveals: machines', 'one of '],
   ['draws: machines', 'layer: wires', 'one of status'],
   ['manifest: web.yaml', 'manifest: other.yaml', 'is not in the lesson'],
   ["'selector:'", "'selektor:'", 'no line of web.yaml begins with'],
