@@ -1,6 +1,8 @@
 // The recorder's session. Its clock advances only when the recorder says so.
 import { asAside } from '#actions/aside.ts';
 import type { Command } from '#actions/command.ts';
+import type { Event } from '#api/generated/core-v1.ts';
+import type { LifeContainer } from '#scene/closeups/life.ts';
 import type { Call } from '#scene/causes/call.ts';
 import { applyDiff } from '#scene/history/diff.ts';
 import type { PodRecord, SceneRecord } from '#scene/history/records.ts';
@@ -64,7 +66,11 @@ export class Cluster {
       if (each.table !== 'pod' || !isOwn(each)) return false;
 
       const before = this.table.get(each.id) as PodRecord | undefined;
-      return before?.mark !== each.mark || diff.removed.includes(each);
+      return (
+        before?.mark !== each.mark ||
+        before.restarts !== each.restarts ||
+        diff.removed.includes(each)
+      );
     });
     applyDiff(this.table, diff);
     this.nowMs = nowMs;
@@ -144,6 +150,22 @@ export class Cluster {
   stepCalls(): readonly Call[] {
     const root = this.stepRoot;
     return root === undefined ? [] : (this.local.query({ query: 'calls', root }) ?? []);
+  }
+
+  containersOf({ namespace, name }: PodRecord): readonly LifeContainer[] {
+    const subject = { name: 'life', pod: `${namespace}/${name}` } as const;
+    const model = this.local.query({ query: 'close-up', subject });
+    return model?.name === 'life' ? model.containers : [];
+  }
+
+  /** The kind of probe for which the kubelet says that it has killed one of the pod's containers. */
+  findFatalProbe({ uid }: PodRecord): string | undefined {
+    const events = (this.local.query({ query: 'objects', kinds: ['Event'] }) ??
+      []) as readonly Event[];
+    return events
+      .filter(({ involvedObject, reason }) => reason === 'Killing' && involvedObject.uid === uid)
+      .flatMap(({ message = '' }) => /failed (\w+) probe/.exec(message)?.[1] ?? [])
+      .at(-1);
   }
 
   /** The shell's commands that the step's line has started. */

@@ -14,15 +14,17 @@ import { experiments, scriptOf } from '#scene/timeline/testing/experiments.ts';
 import { LocalSession } from '#session/local-session.ts';
 import { openCluster } from '#session/run/open-cluster.ts';
 import { newRun, shopRun } from '#session/run/opening.ts';
+import { CaptionEdits, editAttributes, editStop } from './edit-script.ts';
+import { applyCaptions, footageKey, playedStops } from './stops.ts';
 import { compareEnding } from './ending.ts';
-import { markupOf, outlineRun, type Outline, type Watching } from '#ui/panels/share/from-run.ts';
+import { outlineRun, recordDraft, type Outline, type Watching } from '#ui/panels/share/from-run.ts';
 import { findScenes, type FoundScene } from './markup.ts';
 import { parseScript } from './parse-script.ts';
-import { recordScript } from './record.ts';
-import { frameMs, readingMs, type Recording } from './script.ts';
+import { recordFootage, recordScript } from './record.ts';
+import { frameMs, readingMs, type Recording, type Stop } from './script.ts';
 
-const play = (markup = '') =>
-  recordScript(parseScript(findScenes(markup)[0] as FoundScene, 'en'), openCluster);
+const parse = (markup: string) => parseScript(findScenes(markup)[0] as FoundScene, 'en');
+const play = (markup = '') => recordScript(parse(markup), openCluster);
 const typed = (line: string) => ({ do: 'run', machine: 'laptop', line }) as const;
 const off = (machine: string): Command => ({ do: 'power', machine, on: false });
 const apply: Command = {
@@ -47,8 +49,10 @@ async function draftRun(run: Run, momentMs: number, choices: Choices = {}) {
     language: 'en',
   } as const;
   const outline = (await outlineRun({ ...watching, ...choices }, choices.from)) as Outline;
-  const markup = markupOf(outline, play(markupOf(outline)).moments);
-  return { outline, markup, recording: play(markup) };
+  const draft = await recordDraft(outline, async (script) => recordFootage(script, openCluster));
+  const { footage } = draft;
+  const markup = new CaptionEdits().write(draft.markup, footage, draft.script);
+  return { outline, markup, footage, recording: applyCaptions(footage, parse(markup)) };
 }
 
 /** The commands are 15 seconds apart, and the user watches the last one for `seconds`. */
@@ -199,7 +203,7 @@ test("a draft repeats the page's own inputs, also those that a script has no wor
 
   expect(markup.match(/<\/script>|\{\{|```/g)).toEqual(['</script>']);
   expect(recording.run.inputs).toEqual(
-    commands.map((command, at) => ({ atMs: 61_000.25 + at * 15_000, command })),
+    commands.map((command, at) => ({ atMs: 61_100 + at * 15_000, command })),
   );
 });
 
@@ -284,6 +288,111 @@ test.each<[string, readonly Command[]]>([
   await expectTrue(name, await draftOf([web, ...commands], 15, choices));
 });
 
+const saveAndApply = (text: string): Command[] => {
+  const file = { name: 'app.yaml', text };
+  return [
+    { do: 'save', machine: 'laptop', files: [file] },
+    { ...typed('kubectl apply -f app.yaml'), file },
+  ];
+};
+
+const workload = (kind: string, name: string, probes = '') => `apiVersion: apps/v1
+kind: ${kind}
+metadata: {name: ${name}}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec:
+      containers:
+      - name: nginx
+        image: nginx
+${probes}`;
+const probes = `        readinessProbe: {httpGet: {path: /index.html, port: 80}, periodSeconds: 1}
+        livenessProbe: {httpGet: {path: /index.html, port: 80}, periodSeconds: 4}
+`;
+
+test.each<[string, number, readonly Command[]]>([
+  [
+    'probes',
+    2,
+    [
+      ...saveAndApply(workload('Deployment', 'web', probes)),
+      typed('kubectl exec deploy/web -- rm /usr/share/nginx/html/index.html'),
+    ],
+  ],
+  ['stateful-set', 1, saveAndApply(workload('StatefulSet', 'db'))],
+  [
+    'blue-green',
+    2,
+    [
+      typed(
+        'kubectl create deploy blue --image=nginx:1.26 --replicas=2 && kubectl expose deploy blue --name=web --port=80',
+      ),
+      { do: 'traffic', name: 'client', target: 'web.default', ratePerSecond: 10 },
+      typed('kubectl create deploy green --image=nginx:1.27 --replicas=2'),
+      typed(`kubectl patch service web -p '{"spec":{"selector":{"app":"green"}}}'`),
+    ],
+  ],
+  [
+    'requests',
+    2,
+    [
+      typed(
+        'kubectl create deploy web --image=traefik/whoami && kubectl create service nodeport web --tcp=80:80 --node-port=30080; kubectl run client --image=nginx',
+      ),
+      typed('kubectl get pods -o wide'),
+      typed('kubectl exec client -- curl -s web | grep Hostname'),
+      typed(`kubectl patch svc web -p '{"spec":{"externalTrafficPolicy":"Local"}}'`),
+      typed('curl -m 2 w1-k8s:30080'),
+      typed('curl -s w2-k8s:30080 | grep RemoteAddr'),
+    ],
+  ],
+])('the draft %s has a caption of its own for each stop', async (name, from, commands) => {
+  const draft = await draftOf(commands, 25, { run: newRun('default'), from });
+  await expectTrue(name, draft);
+
+  const captions = playedStops(draft.recording).map(({ caption }) => caption);
+  if (name === 'requests')
+    expect(draft.recording.frames.at(-1)?.command?.output).toMatch(/^RemoteAddr/);
+  else expect(captions).toEqual([...new Set(captions)]);
+});
+
+test('edits give the frames of a new recording, and outlast a change of parts', async () => {
+  const { footage, markup, recording } = await draftOf([apply], 15, { run: newRun('default') });
+  const edit = (text: string, key: string, change: Partial<Stop>) => {
+    const { stops } = applyCaptions(footage, parse(text));
+    return editStop(text, stops, stops.find((each) => each.key === key) as Stop, change);
+  };
+
+  const reworded = edit(edit(markup, 'ready', { caption: 'Up: </script>' }), 'starting', {
+    caption: 'Mine',
+  });
+  const edited = edit(reworded, 'starting', { isCut: true });
+  const result = applyCaptions(footage, parse(edited));
+
+  expect(footageKey(parse(edited))).toBe(footageKey(parse(markup)));
+  expect(JSON.stringify(result.frames)).toBe(JSON.stringify(play(edited).frames));
+  expect(playedStops(result)).toHaveLength(playedStops(recording).length - 1);
+  expect(edit(edited, 'starting', { isCut: false })).toBe(reworded);
+
+  const edits = new CaptionEdits();
+  const narrowed = editAttributes(edited, { show: 'hello' });
+  const other = recordFootage(parse(narrowed), openCluster);
+  edits.read(footage, parse(edited));
+
+  const { stops, warnings } = applyCaptions(
+    other,
+    parse(edits.write(narrowed, other, parse(narrowed))),
+  );
+  expect(warnings).toEqual([]);
+  expect(stops.slice(-2)).toMatchObject([
+    { caption: 'Mine', isCut: true },
+    { caption: 'Up: </script>', isCut: false },
+  ]);
+});
+
 test('a last exec is shown, with its late effect', async () => {
   const probe = { exec: { command: ['test', '!', '-e', '/tmp/sick'] }, periodSeconds: 3 };
   const spec = { containers: [{ name: 'db', image: 'nginx', readinessProbe: probe }] };
@@ -294,7 +403,7 @@ test('a last exec is shown, with its late effect', async () => {
 
   expect(recording.frames.at(-1)).toMatchObject({
     command: { line: 'kubectl exec db -- touch /tmp/sick' },
-    caption: 'db has 0 of 1 pod Ready.',
+    caption: "db fails its readiness probe, so it isn't Ready.",
   });
 });
 

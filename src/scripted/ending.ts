@@ -3,13 +3,13 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import { applyDiff } from '#scene/history/diff.ts';
 import { shortMachine } from '#scene/history/names.ts';
 import type { SceneRecord } from '#scene/history/records.ts';
-import type { Recording } from './script.ts';
+import type { Footage } from './script.ts';
 import { workloadsIn } from '#scene/map/situations.ts';
 
 const texts = defineTexts('figureEnding', {
   differs: {
     en: 'The figure ends differently from the page. It has {{name}} as {{figure}}, and the page as {{page}}.',
-    ko: '그림의 끝이 페이지와 달라요. {{name}} 상태가 그림에서는 {{figure}}, 페이지에서는 {{page, 이에요}}.',
+    ko: '다이어그램의 끝이 페이지와 달라요. {{name}} 상태가 다이어그램에서는 {{figure}}, 페이지에서는 {{page, 이에요}}.',
   },
 });
 
@@ -38,7 +38,7 @@ function factsOf(records: readonly SceneRecord[]): ReadonlyMap<string, string> {
 
 /** The first difference, or undefined if the recording ends with the page's pods and machines. */
 export function compareEnding(
-  { frames }: Recording,
+  { frames }: Footage,
   pageRecords: readonly SceneRecord[],
 ): Sentence | undefined {
   const table = new Map<string, SceneRecord>();

@@ -8,6 +8,8 @@ export interface FoundScene extends SceneSource {
   /** The 1-based line of the element, and the number of lines above its steps. */
   readonly line: number;
   readonly linesBefore: number;
+  /** The steps with their indentation. */
+  readonly writtenSteps: string;
   /** The whole element. */
   readonly markup: string;
 }
@@ -47,7 +49,7 @@ export function findScenes(post: string): readonly FoundScene[] {
 
     const attributes = readAttributes(head);
     const line = countLines(post.slice(0, index)) + 1;
-    const found = { steps: '', linesBefore: 0 };
+    const found = { steps: '', writtenSteps: '', linesBefore: 0 };
     const manifests = attributes['yaml'] ? [dedent(attributes['yaml'])] : [];
 
     for (const block of body.matchAll(blocks)) {
@@ -55,6 +57,7 @@ export function findScenes(post: string): readonly FoundScene[] {
       if (isSteps(language, text)) {
         const above = head + body.slice(0, block.index) + (/^\s*/.exec(text)?.[0] ?? '');
         found.steps = dedent(text);
+        found.writtenSteps = text;
         found.linesBefore = line - 1 + countLines(above);
       } else if (/^ya?ml$/.test(language)) manifests.push(dedent(text));
       else
@@ -86,11 +89,12 @@ export function inertYaml(document: Document): string {
     .replace(activeSigns, (sign) => `\\x${sign.charCodeAt(0).toString(16)}`);
 }
 
+/** The element's opening tag. */
+export const headPattern = /<terrarium-scene\b(?:"[^"]*"|'[^']*'|[^>"'])*>/;
+
 /** Braces in the element's attributes become entities. */
 const withInertHead = (markup: string): string =>
-  markup.replace(/<terrarium-scene\b(?:"[^"]*"|'[^']*'|[^>"'])*>/, (head) =>
-    head.replaceAll('{', '&#123;'),
-  );
+  markup.replace(headPattern, (head) => head.replaceAll('{', '&#123;'));
 
 /** Steps that have none of those signs, or that aren't YAML, keep the author's own formatting. */
 const withInertSteps = (markup: string): string =>

@@ -32,6 +32,7 @@ type Language = Script['language'];
 const stepKeys = [
   'say',
   'captions',
+  'cut',
   'within',
   'show',
   'highlight',
@@ -129,6 +130,11 @@ function readCaptions(step: Reader, language: Language): Step['captions'] {
       .keys()
       .map((key) => [key, readText(captions.field(key), language, limits.captionLength)]),
   );
+}
+
+function readCut(cut: Reader): Step['cut'] {
+  if (!cut.exists || cut.value === false) return undefined;
+  return cut.value === true || cut.alternatives();
 }
 
 function readGoal(until: Reader): Goal | undefined {
@@ -231,6 +237,7 @@ function readStep(
     atMs: readTime(step.field('at')),
     say: say.exists ? readText(say, language, limits.captionLength) : undefined,
     captions: readCaptions(step, language),
+    cut: readCut(step.field('cut')),
     withinMs: step.field('within').duration(),
     until: readGoal(step.field('until')),
     isHidden: step.field('hide').value === true,

@@ -7,7 +7,7 @@ import { commandOf } from '#lesson/actions.ts';
 import type { Goal } from '#scene/goals/goal.ts';
 import { compare, type CurrentValue } from '#scene/goals/measure.ts';
 import { sameData } from '#scene/history/diff.ts';
-import type { SceneDiff, SceneRecord } from '#scene/history/records.ts';
+import type { SceneRecord } from '#scene/history/records.ts';
 import { isRowId, shows, type Focus } from '#scene/map/focus.ts';
 import type { ElementId } from '#scene/story/story.ts';
 import { isSystemNamespace } from '#scene/view/application.ts';
@@ -18,12 +18,13 @@ import { addOnKinds, findNeededAddOns } from '#tutorial/needed-add-ons.ts';
 import { claimsOf } from '#tutorial/claims.ts';
 import { Cluster } from './cluster.ts';
 import { chooseColors } from './colors.ts';
-import { StepMoments } from './moments.ts';
+import { StepSegments } from './segments.ts';
 import { findPart, isDrawn, stage, troubledRows, usualNames } from './parts.ts';
-import { frameMs, limits, manifestFile, maxMomentMs, readingMs, setupStep } from './script.ts';
-import type { Moment, RecordedFrame, Recording, Script, Step } from './script.ts';
+import { frameMs, limits, manifestFile, maxSegmentMs, setupStep } from './script.ts';
+import type { Footage, RecordedFrame, Recording, Script, Step } from './script.ts';
 import { Schedule } from './schedule.ts';
 import { StepVisitors } from './step-visitors.ts';
+import { applyCaptions, diffBetween, framesToRead, lookUpCaption, repeatsOf } from './stops.ts';
 import { fail, mistakes, type Mistake } from './texts.ts';
 import { workloadsIn } from '#scene/map/situations.ts';
 import { fixedGroups } from '#scene/timeline/model.ts';
@@ -39,24 +40,13 @@ const settleMs = 45_000;
 const maxReplayMs = 40_000;
 /** A count that has been right for this long, in simulated time, has stopped changing. */
 const steadyMs = 15_000;
-/** A moment plays for this long before it skips ahead or ends its step, whatever its caption says. */
-const momentMs = 2000;
+/** A segment plays for this long before it skips ahead or ends its step, whatever its caption says. */
+const segmentMs = 2000;
 /** In simulated time. It's enough for the eviction from a lost node. */
 const maxAwaitMs = 7 * minuteMs;
 /** After this long, a request no longer counts in either picture. */
 const recentSeconds = 6;
 const addOnCheckMs = 10_000;
-const lastFrameMs = 1200;
-/** For a caption that comes back within its step, as in a crash loop. */
-const rereadMs = 800;
-const noChange: SceneDiff = { added: [], updated: [], removed: [] };
-
-const repeat = (frame: RecordedFrame): RecordedFrame => ({
-  ...frame,
-  diff: noChange,
-  dots: [],
-  isRepeat: true,
-});
 
 /** The URL in a client's error can fill several lines, and kubectl's last line starts in mid-sentence. */
 const shorten = (output: string): string =>
@@ -65,15 +55,6 @@ const shorten = (output: string): string =>
 /** System pods are drawn with the agents. Without them, a DNS query would seem to go to the first row. */
 const hasTarget = (dot: Dot, focus: Focus): boolean =>
   dot.kind !== 'call' || !dot.service?.startsWith('kube-system/') || shows(focus, 'agents');
-
-function diffBetween(before: ReadonlyMap<string, SceneRecord>, after: typeof before): SceneDiff {
-  const changed = [...after.values()].filter((record) => before.get(record.id) !== record);
-  return {
-    added: changed.filter(({ id }) => !before.has(id)),
-    updated: changed.filter(({ id }) => before.has(id)),
-    removed: [...before.values()].filter(({ id }) => !after.has(id)),
-  };
-}
 
 const timelineLeadMs = 3000;
 
@@ -96,9 +77,9 @@ class Recorder {
   private readonly drawnNames = new Set<string>();
   /** The `namespace/name` of each workload, in the order in which they appeared. */
   private readonly workloads = new Set<string>();
-  private readonly moments: Moment[] = [];
+  private hasPoster = false;
   /** Set while a step has `captions`. */
-  private stepMoments: StepMoments | undefined;
+  private segments: StepSegments | undefined;
   /** A row stays open once it has had trouble, so that a crash loop doesn't make it flicker. */
   private readonly openRows = new Set<ElementId>();
   /** The state of the current step. `busyMs` is the last time at which its command was running. */
@@ -118,7 +99,7 @@ class Recorder {
   constructor(
     private readonly script: Script,
     open: OpenWorld,
-    private readonly onFirstFrame: (recording: Recording) => void,
+    private readonly onFirstFrame: (footage: Footage) => void,
   ) {
     const { run, steps } = script;
     const firstMs = steps[0]?.atMs;
@@ -138,7 +119,7 @@ class Recorder {
     });
   }
 
-  record(): Recording {
+  record(): Footage {
     const { steps } = this.script;
     for (const step of steps) {
       if (step.isHidden && this.schedule) continue;
@@ -149,14 +130,11 @@ class Recorder {
       else this.runShown(step);
       this.checkAddOns();
       this.checkCommand(step);
-      this.finishMoments(step);
+      this.finishSegments(step);
     }
 
-    // If every moment is cut, the figure is a still of the result.
-    if (this.frames.length === 0) this.capture(steps.at(-1) as Step, '');
-    this.holdUntil(this.frames.length + lastFrameMs / frameMs);
     this.checkNames();
-    return this.recording;
+    return this.footage;
   }
 
   private checkNames(): void {
@@ -203,15 +181,14 @@ class Recorder {
     if (untried.length > 0) throw new MissingAddOns(untried);
   }
 
-  private get recording(): Recording {
+  private get footage(): Footage {
     const run = this.cluster.local.query({ query: 'run' }) ?? this.script.run;
-    const { frames, warnings, moments, script } = this;
+    const { frames, warnings, script } = this;
     const colors = chooseColors([...this.workloads], script.colors);
     return {
       run,
       frames,
       warnings,
-      moments,
       colors,
       timeline: this.timeline,
       language: script.language,
@@ -259,8 +236,7 @@ class Recorder {
     const watch = () =>
       cluster.control({ control: 'watch', watch: { key: '', goals, pauses: false } });
     watch();
-    this.stepMoments =
-      captions && !isHidden ? new StepMoments(cluster.records(), command) : undefined;
+    this.segments = captions && !isHidden ? new StepSegments(cluster, command) : undefined;
     if (!isHidden) this.captureOpening(step);
     if (command === undefined) return;
 
@@ -302,25 +278,33 @@ class Recorder {
 
   /** The first frame is the poster, so it comes before anything has happened. */
   private captureOpening(step: Step): void {
-    const before = step.captions?.['before'];
-    if (before !== undefined) this.capture(step, before, false);
-    else if (step.captions === undefined && this.frames.length === 0) this.capture(step);
+    if (step.captions !== undefined) this.capture(step, false);
+    else if (this.frames.length === 0) this.capture(step);
   }
 
-  private finishMoments({ line, show, captions = {} }: Step): void {
-    if (this.stepMoments === undefined) return;
+  private finishSegments(step: Step): void {
+    const { frames, segments } = this;
+    if (segments === undefined) return;
 
-    const names = show.map(({ name }) => name);
-    const moments = this.stepMoments.finish(line, names, this.cluster.stepStory(), (sentence) =>
-      this.say(sentence),
-    );
-    this.moments.push(...moments);
-    this.holdUntil(this.caption.readAtFrame);
+    const names = step.show.map(({ name }) => name);
+    const withText = segments.describe(names, (sentence) => this.say(sentence));
 
-    const known = this.stepMoments.keys;
-    const key = Object.keys(captions).find((each) => !known.includes(each));
-    if (key !== undefined)
-      this.warnings.push({ line, sentence: mistakes.noMoment({ key, known: known.join(', ') }) });
+    for (const [at, frame] of frames.entries()) {
+      const { segment, command } = frame;
+      if (frame.step !== this.current.number || segment === undefined) continue;
+
+      // The output would give away the stops that follow.
+      const isEarly = segment.key === 'start' && segments.segment.key !== 'start';
+      frames[at] = {
+        ...frame,
+        segment: withText(segment),
+        command: command && isEarly ? { ...command, output: '' } : command,
+      };
+
+      // The next step keeps the last caption, if it has none of its own.
+      const { caption, isCut } = lookUpCaption(step, frame);
+      if (!isCut) this.caption = { text: caption, readAtFrame: 0 };
+    }
   }
 
   private commandFor({ action, input, line }: Step): Command | undefined {
@@ -385,10 +369,10 @@ class Recorder {
     const { cluster } = this;
     const passedMs = cluster.nowMs - this.current.startMs;
     const { stepMinutes, commandMinutes, sceneMinutes, playSeconds } = limits;
-    if (
-      cluster.nowMs > sceneMinutes * minuteMs ||
-      this.frames.length * frameMs > playSeconds * 1000
-    )
+    // How long a step with `captions` plays depends on what is cut.
+    const playedMs = this.frames.filter(({ segment }) => segment === undefined).length * frameMs;
+    const isLong = playedMs > playSeconds * 1000 || this.frames.length > limits.frames;
+    if (cluster.nowMs > sceneMinutes * minuteMs || isLong)
       fail(line, mistakes.tooLong({ seconds: playSeconds, minutes: sceneMinutes }));
 
     const pods = cluster.records().filter((each) => each.table === 'pod');
@@ -416,12 +400,12 @@ class Recorder {
       pods.some(({ mark }) => ['creating', 'running', 'terminating'].includes(mark));
 
     return (
-      this.isCommandRunning || (isSettling && passedMs < settleMs) || this.awaitsMoment(passedMs)
+      this.isCommandRunning || (isSettling && passedMs < settleMs) || this.awaitsSegment(passedMs)
     );
   }
 
-  private awaitsMoment(passedMs: number): boolean {
-    if (this.stepMoments === undefined) return false;
+  private awaitsSegment(passedMs: number): boolean {
+    if (this.segments === undefined) return false;
 
     // The visitors' label covers the last few seconds, and a figure shouldn't end on a stale failure.
     const hasFailures = this.cluster
@@ -433,7 +417,7 @@ class Recorder {
       );
     if (hasFailures && passedMs < settleMs) return true;
 
-    const { name, isPassing = false } = this.stepMoments.general.situation;
+    const { name, isPassing = false } = this.segments.general.situation;
     const hasStory = this.motion !== undefined;
     return passedMs < maxAwaitMs && (isPassing || (name === 'start' && hasStory));
   }
@@ -446,7 +430,7 @@ class Recorder {
 
   /** Whether the command is still trying to get past a fault. Its retries would all look alike. */
   private get isRetrying(): boolean {
-    if (!this.isCommandRunning || this.stepMoments?.current.key !== 'start') return false;
+    if (!this.isCommandRunning || this.segments?.current.key !== 'start') return false;
 
     const { blockers = [], subjects = [] } = this.cluster.stepStory() ?? {};
     return blockers.length > 0 && subjects.length === 0;
@@ -454,8 +438,8 @@ class Recorder {
 
   /** Where a failed command's request stopped. It stays in the picture for as long as its caption. */
   private get stoppedRequest(): Motion | undefined {
-    const { cluster, stepMoments } = this;
-    if (stepMoments?.current.key !== 'failed' || cluster.motion === undefined) return undefined;
+    const { cluster, segments } = this;
+    if (segments?.general.key !== 'failed' || cluster.motion === undefined) return undefined;
 
     const step = cluster
       .stepStory()
@@ -478,7 +462,7 @@ class Recorder {
   }
 
   private runShown(step: Step): void {
-    const { cluster, frames, stepMoments } = this;
+    const { cluster, frames, segments } = this;
     let stillMs = 0;
     let ticks = 1;
     /** The simulated time at which the wait ended, and how long the map has been past it. */
@@ -493,8 +477,8 @@ class Recorder {
       this.advance(step, ticks);
       this.visitors.narrow(cluster.table);
       if (cluster.hasNews) this.newsMs = cluster.sceneMs;
-      if (stepMoments === undefined) this.capture(step);
-      else this.captureMoment(step, stepMoments);
+      if (segments === undefined) this.capture(step);
+      else this.captureSegment(step, segments);
       stillMs = cluster.isReplaying || cluster.hasNews ? 0 : stillMs + frameMs;
       cluster.hasNews = false;
 
@@ -504,10 +488,9 @@ class Recorder {
 
       const isOver =
         !isWaiting && !cluster.motion?.hop && (endsAtGoal ? pastMs : stillMs) >= calmMs;
-      // Rewording a moment must not change the simulation, or the other captions could turn false.
-      const isFresh = stepMoments !== undefined && stepMoments.current.playedMs < momentMs;
-      const isRead =
-        stepMoments === undefined ? frames.length >= this.caption.readAtFrame : !isFresh;
+      // Rewording a stop must not change the simulation, or the other captions could turn false.
+      const isFresh = segments !== undefined && segments.current.playedMs < segmentMs;
+      const isRead = segments === undefined ? frames.length >= this.caption.readAtFrame : !isFresh;
       if (isOver && isRead) return;
 
       const skips = isWaiting && !isFresh && stillMs >= calmMs / 2;
@@ -547,8 +530,8 @@ class Recorder {
   }
 
   private checkCommand({ line, isHidden, until }: Step): void {
-    // A step with captions shows a failure only if it lists that moment.
-    if (this.stepMoments !== undefined) return;
+    // A step with captions shows a failure only if it lists that stop.
+    if (this.segments !== undefined) return;
 
     const { hasFailed, output = '' } = this.command ?? {};
     if (hasFailed !== true || until !== undefined) return;
@@ -578,7 +561,7 @@ class Recorder {
     const line = others.length === 0 ? first : `${first} …`;
     return {
       line: line.slice(0, 200),
-      output: this.stepMoments?.current.key === 'start' ? '' : shorten(output).slice(0, 200),
+      output: shorten(output).slice(0, 200),
       hasFailed: failed !== undefined,
     };
   }
@@ -587,31 +570,6 @@ class Recorder {
     const { run, language } = this.script;
     const marked = formatText(text, { runtime: run.runtime ?? 'containerd', ...params }, language);
     return marked.replace(/`|\*\*/g, '');
-  }
-
-  /** Repeats the last frame, without advancing the cluster. */
-  private holdUntil(frameCount: number): void {
-    const last = this.frames.at(-1);
-    while (last !== undefined && this.frames.length < frameCount) this.frames.push(repeat(last));
-  }
-
-  /**
-   * A hop that is under way when a moment ends belongs to the next caption. So the time to read
-   * this one goes to the hops before it.
-   */
-  private holdAfterHops(): void {
-    const { frames, caption } = this;
-    const hopAt = (index: number) => frames[index]?.motion?.hop?.number;
-    if (this.stepMoments === undefined || hopAt(frames.length - 1) === undefined) return;
-
-    const first = frames.findLastIndex((frame) => frame.caption !== caption.text) + 1;
-    const ends = frames
-      .slice(0, -1)
-      .filter((_, at) => at >= first && hopAt(at) !== undefined && hopAt(at) !== hopAt(at + 1));
-    const length = Math.ceil((caption.readAtFrame - frames.length) / ends.length);
-
-    for (const end of ends)
-      frames.splice(frames.indexOf(end) + 1, 0, ...Array.from({ length }, () => repeat(end)));
   }
 
   private captionOf({ say, action, input }: Step): string {
@@ -627,44 +585,36 @@ class Recorder {
   private updateCaption(text: string): void {
     if (text === this.caption.text) return;
 
-    this.holdAfterHops();
-    this.holdUntil(this.caption.readAtFrame);
+    const last = this.frames.at(-1);
+    if (last) this.frames.push(...repeatsOf(last, this.caption.readAtFrame - this.frames.length));
 
-    const maxMs = this.readCaptions.has(text) ? rereadMs : Infinity;
-    const frameCount = Math.ceil(Math.min(readingMs(text), maxMs) / frameMs);
+    const frameCount = framesToRead(text, this.readCaptions.has(text));
     this.readCaptions.add(text);
     this.caption = { text, readAtFrame: this.frames.length + frameCount };
   }
 
-  private captureMoment(step: Step, moments: StepMoments): void {
+  private captureSegment(step: Step, segments: StepSegments): void {
     const { cluster } = this;
     // An earlier step's story may go on, but it isn't drawn, so it mustn't take any time.
     if (this.motion === undefined && cluster.motion?.hop) cluster.control({ control: 'catch-up' });
 
-    if (this.isRetrying && moments.current.playedMs >= momentMs) {
+    if (this.isRetrying && segments.current.playedMs >= segmentMs) {
       cluster.dots = [];
       return;
     }
 
-    const isNew = moments.update(cluster.records(), this.motion, {
+    const isNew = segments.update(this.motion, {
       hasFailed: this.command?.hasFailed === true,
       output: this.isCommandRunning ? cluster.stepOutput : '',
+      calls: this.callsAfter(this.frames.at(-1)) ?? [],
     });
-    // A workload may exist only in moments that are cut, as all are in a rehearsal.
-    if (isNew) this.noteUnseenNames(step);
 
-    const caption = step.captions?.[moments.current.key] ?? step.captions?.[moments.general.key];
-    const isOverlong = moments.current.playedMs > maxMomentMs && cluster.motion?.hop !== undefined;
+    const isOverlong =
+      segments.current.playedMs > maxSegmentMs && cluster.motion?.hop !== undefined;
     const isDull = this.isHopHidden || isOverlong;
 
-    if (caption !== undefined && (isNew || cluster.hasNews || !isDull)) this.capture(step, caption);
+    if (isNew || cluster.hasNews || !isDull) this.capture(step);
     else cluster.dots = [];
-  }
-
-  private noteUnseenNames(step: Step): void {
-    const records = this.cluster.records();
-    this.noteNames(step, records, stage(step, records, this.openRows, this.script.view).focus);
-    this.noteWorkloads(records);
   }
 
   private noteWorkloads(records: readonly SceneRecord[]): void {
@@ -686,9 +636,10 @@ class Recorder {
     }
   }
 
-  private capture(step: Step, caption = this.captionOf(step), hasCommand = true): void {
+  private capture(step: Step, hasCommand = true): void {
     const { cluster, frames, current } = this;
-    this.updateCaption(caption);
+    const segment = this.segments?.segment;
+    if (segment === undefined) this.updateCaption(this.captionOf(step));
 
     const records = cluster.records();
     // A draft opens only the rows that its author had open.
@@ -706,21 +657,26 @@ class Recorder {
     if (diff.added.some(({ table }) => table === 'object' || table === 'pod'))
       this.noteWorkloads(records);
 
-    frames.push({
+    const frame = {
       step: current.number,
       diff,
       sceneMs: cluster.sceneMs,
       laterMs: current.hasSkipped ? this.elapsedMs(step) : undefined,
       motion: this.stoppedRequest ?? this.motion,
       dots: cluster.dots.splice(0).filter((dot) => hasTarget(dot, staging.focus)),
-      calls: this.callsAfter(last),
+      calls: hasCommand ? this.callsAfter(last) : undefined,
       staging,
       details: this.detailsFor({ staging, diff }, last),
-      caption: this.caption.text,
+      caption: segment === undefined ? this.caption.text : '',
+      segment,
       command: hasCommand ? this.command : undefined,
       apps: this.appsAfter(last),
-    });
-    if (frames.length === 1) this.onFirstFrame(this.recording);
+    };
+    frames.push(frame);
+    if (this.hasPoster || lookUpCaption(step, frame).isCut) return;
+
+    this.hasPoster = true;
+    this.onFirstFrame(this.footage);
   }
 
   /** Like a command's output, they wait for the map. */
@@ -759,17 +715,21 @@ class Recorder {
  * If the script needs an add-on, it runs again with that installed first.
  * @throws a `ScriptError` if an action is refused, a name or a goal is never found, or a limit is hit.
  */
-export function recordScript(
+export function recordFootage(
   script: Script,
   open: OpenWorld,
-  onFirstFrame: (recording: Recording) => void = () => undefined,
-): Recording {
+  onFirstFrame: (footage: Footage) => void = () => undefined,
+): Footage {
   try {
     return new Recorder(script, open, onFirstFrame).record();
   } catch (error) {
     if (!(error instanceof MissingAddOns)) throw error;
 
     const steps = [...error.steps, ...script.steps];
-    return recordScript({ ...script, steps }, open, onFirstFrame);
+    return recordFootage({ ...script, steps }, open, onFirstFrame);
   }
 }
+
+/** The finished figure. Throws like `recordFootage`. */
+export const recordScript = (script: Script, open: OpenWorld): Recording =>
+  applyCaptions(recordFootage(script, open), script);

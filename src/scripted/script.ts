@@ -15,8 +15,8 @@ import type { TimelineModel } from '#scene/timeline/model.ts';
 
 /** The time between two frames. A GIF counts in hundredths of a second. */
 export const frameMs = 80;
-/** After this long, a moment leaves out the hops that change no pod. */
-export const maxMomentMs = 8000;
+/** After this long, a segment leaves out the hops that change no pod. */
+export const maxSegmentMs = 8000;
 /** The name of the author's manifest on the laptop. */
 export const manifestFile = 'my.yaml';
 
@@ -42,6 +42,8 @@ export const limits = {
   pods: 300,
   trafficRate: 50,
   playSeconds: 120,
+  /** With those of the stops that are cut. */
+  frames: 7500,
   /** Simulated minutes: for a command, for a goal or a wait, and for the whole scene. */
   commandMinutes: 3,
   stepMinutes: 10,
@@ -70,8 +72,10 @@ export interface Step extends Direction {
   /** The simulated time at which it happens. Either every step has one, or none. */
   readonly atMs?: number | undefined;
   readonly say: string | undefined;
-  /** The caption of each moment, by its key. A moment that isn't listed is cut from the figure. */
+  /** The caption of each stop, by its key. A stop that isn't listed is cut from the figure. */
   readonly captions?: Readonly<Record<string, string>> | undefined;
+  /** The keys of the stops that run without being shown, or `true` for all of them. */
+  readonly cut?: true | readonly string[] | undefined;
   /** The simulated time after which the step stops waiting. */
   readonly withinMs?: number | undefined;
   readonly until: Goal | undefined;
@@ -97,6 +101,10 @@ export interface Script {
   readonly colors: Readonly<Record<string, string>>;
   readonly steps: readonly Step[];
 }
+
+/** The steps that have frames. */
+export const shownSteps = ({ steps }: Script): readonly Step[] =>
+  steps.filter(({ isHidden }) => !isHidden);
 
 /** A direction, with its names looked up at one moment. */
 export interface Staging {
@@ -124,6 +132,8 @@ export interface RecordedFrame {
   /** Set if the scene draws Apps instead of the map. */
   readonly apps: Apps | undefined;
   readonly caption: string;
+  /** Set in a step that has `captions`. */
+  readonly segment: Segment | undefined;
   /** Set if it only holds the frame before it. */
   readonly isRepeat?: true;
   /** The step's command, and the end of what it has printed. */
@@ -132,19 +142,34 @@ export interface RecordedFrame {
     | undefined;
 }
 
-/** A part of a step that has `captions`, whether the figure shows it or not. */
-export interface Moment {
-  /** The step's line. */
-  readonly line: number;
+/** The frames of a step with `captions` that one sentence is true of. */
+export interface Segment {
+  /** Unique within its step. */
   readonly key: string;
+  /** More general keys, whose caption it takes if it has none of its own. */
+  readonly fallbacks: readonly string[];
   /** Our own sentence for it. */
   readonly text: string;
 }
 
-export interface Recording extends Pick<Script, 'language'> {
+/** The frames under one caption. */
+export interface Stop {
+  /** Its place among `shownSteps`, from 1. */
+  readonly step: number;
+  readonly segments: readonly Segment[];
+  /** The entry of `captions` that it uses, if any. */
+  readonly key: string | undefined;
+  readonly caption: string;
+  readonly isCut: boolean;
+  /** Indexes into the recording's frames. A stop that is cut has none between them. */
+  readonly first: number;
+  readonly last: number;
+}
+
+/** Everything that the recorder saw, before `captions` and `cut` are applied. */
+export interface Footage extends Pick<Script, 'language'> {
   /** An index into `colorNames`, by each workload's `namespace/name`. */
   readonly colors: Readonly<Record<string, number>>;
-  readonly moments: readonly Moment[];
   /** With the script's actions as its inputs. */
   readonly run: Run;
   readonly frames: readonly RecordedFrame[];
@@ -152,6 +177,10 @@ export interface Recording extends Pick<Script, 'language'> {
   readonly timeline?: TimelineModel | undefined;
   /** What the author may not have meant, such as a command that failed in a step without a goal. */
   readonly warnings: readonly Mistake[];
+}
+
+export interface Recording extends Footage {
+  readonly stops: readonly Stop[];
 }
 
 /** The page's message to a worker that does nothing else. */
@@ -162,5 +191,5 @@ export interface RecordRequest {
 
 /** The worker's answers: `first-frame`, and then one of the others. */
 export type RecordReply =
-  | { readonly kind: 'first-frame' | 'recorded'; readonly recording: Recording }
+  | { readonly kind: 'first-frame' | 'recorded'; readonly footage: Footage }
   | { readonly kind: 'mistake'; readonly mistake: Mistake };

@@ -35,7 +35,7 @@ export const mistakes = defineTexts('figure', {
   },
   combined: {
     en: "{{first}} can't be combined with {{second}}. To direct your own app, write steps instead.",
-    ko: '{{first}} 속성과 {{second}} 속성은 함께 쓸 수 없어요. 내 앱으로 장면을 만들려면 단계(steps)를 적어 주세요.',
+    ko: '{{first}} 속성과 {{second}} 속성은 함께 쓸 수 없어요. 내 앱으로 다이어그램을 만들려면 단계(steps)를 적어 주세요.',
   },
   notWithSteps: {
     en: "{{key}} can't be combined with steps, show, highlight, layer, notes or colors.",
@@ -46,12 +46,16 @@ export const mistakes = defineTexts('figure', {
     ko: '{{first}} 설정과 {{second}} 설정은 함께 쓸 수 없어요. 하나를 지워 주세요.',
   },
   notDrawn: {
-    en: 'This scene doesn\'t draw "{{name}}". Change show or view: Apps has Services and Ingresses, but no machines or components.',
-    ko: '이 장면에는 "{{name}}" 부분이 그려지지 않아요. show나 view를 바꿔 주세요. Apps에는 서비스와 인그레스가 나오고, 머신과 컴포넌트는 나오지 않아요.',
+    en: 'This figure doesn\'t draw "{{name}}". Change show or view: Apps has Services and Ingresses, but no machines or components.',
+    ko: '이 다이어그램에는 "{{name}}" 부분이 그려지지 않아요. show나 view를 바꿔 주세요. Apps에는 서비스와 인그레스가 나오고, 머신과 컴포넌트는 나오지 않아요.',
   },
-  noMoment: {
-    en: 'captions: "{{key}}" never happens in this step. Its moments are {{known}}.',
-    ko: 'captions: 이 단계에는 "{{key}}" 순간이 없어요. 가능한 순간: {{known}}',
+  noStop: {
+    en: '"{{key}}" never happens in this step. Its stops are {{known}}.',
+    ko: '이 단계에는 "{{key}}" 장면이 없어요. 가능한 장면: {{known}}',
+  },
+  playsLong: {
+    en: 'The figure plays for more than {{seconds}} seconds. Cut some stops, or start it later.',
+    ko: '재생 시간이 {{seconds}}초를 넘어요. 장면을 빼거나 시작점을 뒤로 옮겨 주세요.',
   },
   noSource: {
     en: 'src only works in your own page. Paste the manifest into a <script type="text/yaml"> instead.',
@@ -80,8 +84,8 @@ export const mistakes = defineTexts('figure', {
     ko: '{{key}}: 한도({{most}})를 넘었어요.',
   },
   noManifest: {
-    en: "apply: the only file is my.yaml, the scene's own manifest.",
-    ko: 'apply: 쓸 수 있는 파일은 장면에 넣은 매니페스트인 my.yaml뿐이에요.',
+    en: "apply: the only file is my.yaml, the figure's own manifest.",
+    ko: 'apply: 쓸 수 있는 파일은 다이어그램에 넣은 매니페스트인 my.yaml뿐이에요.',
   },
   trialGoal: {
     en: 'until: "{{key}}" only works in lessons.',
@@ -102,7 +106,7 @@ export const mistakes = defineTexts('figure', {
   failed: { en: 'The command failed: {{output}}', ko: '명령이 실패했어요: {{output}}' },
   failedUnasked: {
     en: 'The figure shows a command that failed. If it should, wait for its error with until and printed: {{output}}',
-    ko: '그림에 실패한 명령이 나와요. 의도한 것이라면 until과 printed로 이 오류를 기다려 주세요: {{output}}',
+    ko: '다이어그램에 실패한 명령이 나와요. 의도한 것이라면 until과 printed로 이 오류를 기다려 주세요: {{output}}',
   },
   unfinished: {
     en: "The command didn't finish in {{minutes}} simulated minutes. End the step with until.",
@@ -117,13 +121,13 @@ export const mistakes = defineTexts('figure', {
     ko: 'until: 시뮬레이션 시간으로 {{minutes}}분이 지나도 목표에 도달하지 못했어요. 마지막 값: {{value}}',
   },
   tooLong: {
-    en: 'The scene is too long by this step. It may play for {{seconds}} seconds, and simulate {{minutes}} minutes.',
-    ko: '이 단계에서 장면이 너무 길어졌어요. 재생은 {{seconds}}초, 시뮬레이션은 {{minutes}}분까지 가능해요.',
+    en: 'The figure is too long by this step. It may play for {{seconds}} seconds, and simulate {{minutes}} minutes.',
+    ko: '이 단계에서 다이어그램이 너무 길어졌어요. 재생은 {{seconds}}초, 시뮬레이션은 {{minutes}}분까지 가능해요.',
   },
   stopped: { en: 'The simulation stopped: {{why}}', ko: '시뮬레이션이 멈췄어요: {{why}}' },
   tooSlow: {
-    en: 'This scene takes too long to simulate on this device.',
-    ko: '이 기기에서 시뮬레이션하기에는 너무 오래 걸리는 장면이에요.',
+    en: 'This figure takes too long to simulate on this device.',
+    ko: '이 기기에서 시뮬레이션하기에는 너무 오래 걸리는 다이어그램이에요.',
   },
 });
 

@@ -22,6 +22,9 @@ const EmbedApp = lazy(() =>
 );
 const ScriptedApp = lazy(() => import('./embed/ScriptedApp.tsx'));
 const BlocksApp = lazy(() => import('./embed/BlocksApp.tsx'));
+const ShareDialog = lazy(() =>
+  import('../panels/share/ShareDialog.tsx').then((module) => ({ default: module.ShareDialog })),
+);
 const dialogs = {
   break: lazy(() =>
     import('../panels/story/BreakMenu.tsx').then((module) => ({ default: module.BreakMenu })),
@@ -40,9 +43,8 @@ const dialogs = {
       default: module.NewClusterDialog,
     })),
   ),
-  share: lazy(() =>
-    import('../panels/share/ShareDialog.tsx').then((module) => ({ default: module.ShareDialog })),
-  ),
+  share: ShareDialog,
+  'share-link': ShareDialog,
   search: lazy(() =>
     import('./SearchDialog.tsx').then((module) => ({ default: module.SearchDialog })),
   ),

@@ -1,15 +1,14 @@
 // The embedded page of a scripted scene (decision 30). It records the script once it's in view,
 // plays the recording, and tells the article how tall it is.
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react';
+import { ExternalLink } from 'lucide-react';
 import type { SceneSource } from '#scripted/parse-script.ts';
 import { describeMistake } from '#scripted/texts.ts';
 import { IconButton } from '../../design/Button.tsx';
-import { prefersReducedMotion } from '../../design/media.ts';
 import { useSize } from '../../design/use-size.ts';
 import { say } from '../../i18n/say.ts';
 import { useTranslation } from '../../i18n/translate.ts';
-import { playerTexts as texts } from '../../pictures/scripted/player-texts.ts';
+import { StopControls } from '../../pictures/scripted/StopControls.tsx';
 import type { Projector } from '../../pictures/scripted/projector.ts';
 import { ScriptedFigure } from '../../pictures/scripted/ScriptedFigure.tsx';
 import { useProjector } from '../../pictures/scripted/use-projector.ts';
@@ -105,7 +104,7 @@ export default function ScriptedApp({ options }: { readonly options: EmbedOption
             (isComplete ? (
               <Controls projector={projector} />
             ) : (
-              <span className={css.player} role="status">
+              <span className={css.recording} role="status">
                 {t('embed.starting')}
               </span>
             ))}
@@ -118,11 +117,6 @@ export default function ScriptedApp({ options }: { readonly options: EmbedOption
 function Controls({ projector }: { readonly projector: Projector }) {
   const page = usePage();
   const { t } = useTranslation();
-  const isPlaying = useStoreState(projector, (state) => state.isPlaying);
-  const step = useStoreState(projector, () => projector.frame.step);
-  const all = projector.stepCount;
-
-  const goTo = (wanted: number) => projector.goTo(wanted, prefersReducedMotion());
   const openPage = () =>
     open(
       `${page.address.pageUrl}#run=${projector.linkTo(projector.frame) ?? ''}`,
@@ -131,31 +125,10 @@ function Controls({ projector }: { readonly projector: Projector }) {
     );
 
   return (
-    <div className={css.player}>
-      {all > 1 && <span>{say(texts.place({ step, all }))}</span>}
-      {all > 1 && (
-        <IconButton label={say(texts.back())} onClick={() => goTo(step - 1)}>
-          <ChevronLeft size={18} />
-        </IconButton>
-      )}
-      <IconButton
-        label={say(isPlaying ? texts.pause() : texts.play())}
-        onClick={() => (isPlaying ? projector.pause() : projector.play())}
-      >
-        {isPlaying ? (
-          <Pause size={16} fill="currentColor" />
-        ) : (
-          <Play size={16} fill="currentColor" />
-        )}
-      </IconButton>
-      {all > 1 && (
-        <IconButton label={say(texts.next())} onClick={() => goTo(step + 1)} data-next>
-          <ChevronRight size={18} />
-        </IconButton>
-      )}
+    <StopControls projector={projector}>
       <IconButton label={t('embed.open')} onClick={openPage}>
         <ExternalLink size={15} />
       </IconButton>
-    </div>
+    </StopControls>
   );
 }

@@ -41,13 +41,11 @@ export function Copyable({
 
 interface CopyButtonProps {
   readonly text: string;
-  readonly label?: string;
-  readonly kind?: 'plain' | 'primary';
   /** Selects the text for manual copying, if the clipboard is denied. */
   readonly select: () => void;
 }
 
-export function CopyButton({ text, label, kind = 'plain', select }: CopyButtonProps) {
+function CopyButton({ text, select }: CopyButtonProps) {
   const page = usePage();
   const { t } = useTranslation('panels');
   const [state, setState] = useState<'' | 'copied' | 'byHand'>('');
@@ -63,13 +61,13 @@ export function CopyButton({ text, label, kind = 'plain', select }: CopyButtonPr
 
   return (
     <div className={css.row}>
-      <Button kind={kind} onClick={() => page.errors.catch(copy())}>
+      <Button onClick={() => page.errors.catch(copy())}>
         {state === 'copied' ? (
           <Check size={14} aria-hidden="true" />
         ) : (
           <Copy size={14} aria-hidden="true" />
         )}
-        {label ?? t('share.copy')}
+        {t('share.copy')}
       </Button>
       <span role="status">{state === '' ? '' : t(`share.${state}`)}</span>
     </div>

@@ -1,5 +1,11 @@
 // A frame at its real size, scaled down to fit the dialog.
-import { useLayoutEffect, useRef, useState, type IframeHTMLAttributes } from 'react';
+import {
+  useLayoutEffect,
+  useRef,
+  useState,
+  type CSSProperties,
+  type IframeHTMLAttributes,
+} from 'react';
 import { useTranslation } from '../../i18n/translate.ts';
 import css from './share.module.css';
 
@@ -7,8 +13,6 @@ interface PreviewProps extends IframeHTMLAttributes<HTMLIFrameElement> {
   readonly width: number;
   readonly height: number;
 }
-
-const maxHeight = 400;
 
 export function Preview({ width, height, ...frame }: PreviewProps) {
   const { t } = useTranslation('panels');
@@ -23,21 +27,20 @@ export function Preview({ width, height, ...frame }: PreviewProps) {
   }, [width]);
 
   return (
-    <div
-      ref={box}
-      className={css.preview}
-      style={{
-        aspectRatio: width / height,
-        maxWidth: Math.min(width, (maxHeight * width) / height),
-      }}
-    >
-      <iframe
-        {...frame}
-        width={width}
-        height={height}
-        title={t('share.preview')}
-        style={{ scale }}
-      />
+    <div className={css.room}>
+      <div
+        ref={box}
+        className={css.preview}
+        style={{ '--ratio': width / height, maxWidth: width } as CSSProperties}
+      >
+        <iframe
+          {...frame}
+          width={width}
+          height={height}
+          title={t('share.preview')}
+          style={{ scale }}
+        />
+      </div>
     </div>
   );
 }

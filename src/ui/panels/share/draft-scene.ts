@@ -1,21 +1,12 @@
-// Drafts a figure from what the page shows.
+// Where a figure starts: with what the page shows, or with an example.
 import type { Run } from '#actions/run.ts';
-import { markupOf, outlineRun, type DraftEntry, type Outline } from './from-run.ts';
-import { findScenes, type FoundScene } from '#scripted/markup.ts';
-import { parseScript } from '#scripted/parse-script.ts';
-import { ScriptError } from '#scripted/texts.ts';
+import { exampleIn, outlineRun, type DraftEntry, type Outline } from './from-run.ts';
 import { minutesAndSeconds } from '../../i18n/format.ts';
 import { say } from '../../i18n/say.ts';
-import { recordInWorker } from '../../pictures/scripted/record-in-worker.ts';
 import { GroupChoices, notableGroups } from '../../pictures/timeline/open-groups.ts';
 import type { Page } from '../../store/page.ts';
 
 const maxLabelLength = 44;
-
-export interface Draft {
-  readonly outline: Outline;
-  readonly markup: string;
-}
 
 /** The names of the timeline's open groups. Undefined if nobody has chosen any. */
 async function openLanes(page: Page): Promise<readonly string[] | undefined> {
@@ -33,13 +24,13 @@ async function openLanes(page: Page): Promise<readonly string[] | undefined> {
 }
 
 /** `from` is the index of the first input to show. Undefined if the user has done nothing to show. */
-export async function draftScene(
+export async function outlinePage(
   page: Page,
-  { run, momentMs, from }: { run: Run; momentMs: number; from: number | undefined },
-  signal: AbortSignal,
-): Promise<Draft | undefined> {
+  { run, momentMs }: { run: Run; momentMs: number },
+  from: number | undefined,
+): Promise<Outline | undefined> {
   const { language } = page.settings.state;
-  const outline = await outlineRun(
+  return outlineRun(
     {
       run,
       momentMs,
@@ -51,18 +42,12 @@ export async function draftScene(
     },
     from,
   );
-  if (outline === undefined || signal.aborted) return undefined;
+}
 
-  const plain = markupOf(outline);
-  try {
-    const script = parseScript(findScenes(plain)[0] as FoundScene, language);
-    const { moments } = await recordInWorker(script, signal, () => undefined);
-    return { outline, markup: markupOf(outline, moments) };
-  } catch (error) {
-    // The preview runs into the same mistake, and shows it with its line.
-    if (error instanceof ScriptError) return { outline, markup: plain };
-    throw error;
-  }
+export async function loadExample(page: Page, name: string): Promise<string> {
+  const response = await fetch(new URL(`figures/${name}.html`, page.address.pageUrl));
+  if (!response.ok) throw new Error(`${response.url}: HTTP ${response.status}`);
+  return exampleIn(page.settings.state.language, await response.text());
 }
 
 export function describeEntry({ atMs, command, label }: DraftEntry): string {

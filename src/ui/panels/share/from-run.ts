@@ -1,5 +1,5 @@
-// Writes what a user watched as a scene's markup, for Share → Figure: every input at its own time,
-// in their picture. A first recording, the rehearsal, finds the captions.
+// Writes what a user watched as a figure's markup: every input at its own time,
+// in their picture. Its footage then gives the captions.
 import { Document, parseDocument, visit } from 'yaml';
 import type { Command } from '#actions/command.ts';
 import type { RecordedInput, Run } from '#actions/run.ts';
@@ -10,13 +10,16 @@ import type { SceneRecord } from '#scene/history/records.ts';
 import { controlPlaneId, isRowId, type Focus } from '#scene/map/focus.ts';
 import { fixedGroups, type TimelineModel } from '#scene/timeline/model.ts';
 import { parseRef } from '#scene/view/catalog.ts';
-import { demoNamespace } from '#scene/view/subject.ts';
+import { rankRecords } from '#scene/view/subject.ts';
 import type { Answer, InputOutcome } from '#session/answers.ts';
 import { shopRun } from '#session/run/opening.ts';
 import type { Query } from '#session/protocol.ts';
 import { withAddOnNames } from '#scripted/add-on-names.ts';
-import { findScenes, inertYaml } from '#scripted/markup.ts';
-import { limits, type Moment, type Script } from '#scripted/script.ts';
+import { findScenes, inertYaml, type FoundScene } from '#scripted/markup.ts';
+import { compareEnding } from '#scripted/ending.ts';
+import { parseScript } from '#scripted/parse-script.ts';
+import { tidyInputs } from './tidy-inputs.ts';
+import { limits, type Footage, type Script } from '#scripted/script.ts';
 import { workloadsIn } from '#scene/map/situations.ts';
 
 /** By default, a draft shows at most this many of the latest entries. */
@@ -50,6 +53,8 @@ export interface Outline {
   readonly attributes: Written;
   /** Those that will be shown have empty `captions`. */
   readonly steps: readonly Written[];
+  /** The same as a person would write them, which changes the history a little. */
+  readonly tidySteps: readonly Written[];
   readonly entries: readonly DraftEntry[];
   /** The one at which the figure begins. */
   readonly first: DraftEntry;
@@ -62,6 +67,10 @@ export interface Outline {
 /** The script's own word for a command, if that means exactly the same. */
 function actionOf(command: Command): Written {
   if (command.do === 'power') return { [command.on ? 'power-on' : 'power-off']: command.machine };
+  if (command.do === 'traffic' && command.name === 'client' && Object.keys(command).length === 4) {
+    const { target, ratePerSecond: rate } = command;
+    if (rate > 0 && rate <= limits.trafficRate) return { traffic: { target, rate } };
+  }
 
   const isPlainLine = command.do === 'run' && Object.keys(command).length === 3;
   if (!isPlainLine) return { input: withAddOnNames(command) };
@@ -130,7 +139,8 @@ function shorten(timesMs: readonly number[], maxPauseMs = 7 * 60_000): readonly 
 }
 
 /** Rounded up, so that an input still follows the events that it followed on the page. */
-const timeOf = (atMs: number): string => `${Math.ceil(atMs * 1000 - 1e-3) / 1e6}s`;
+const timeOf = (atMs: number, partsOfSecond: number): string =>
+  `${Math.ceil((atMs * partsOfSecond) / 1000 - 1e-9 * partsOfSecond) / partsOfSecond}s`;
 
 /** A workload's name in a script, from `Kind/namespace/name`. */
 function nameOf(ref: string): string {
@@ -138,26 +148,57 @@ function nameOf(ref: string): string {
   return namespace === 'default' ? name : `${namespace}/${name}`;
 }
 
+/** The page's records at each entry that is shown, and at the end. */
+type States = readonly (readonly SceneRecord[])[];
+
+/** The workloads whose pods changed their version or restarted. Only an open row shows either. */
+function findReworked(states: States): readonly string[] {
+  const all = states.flatMap((records) => workloadsIn(records));
+
+  return [...new Set(all.map(({ id }) => id))].filter((id) => {
+    const pods = all.flatMap((each) => (each.id === id ? each.pods : []));
+    const versions = pods.map(
+      ({ labels }) => labels['pod-template-hash'] ?? labels['controller-revision-hash'],
+    );
+    const counts = new Set(pods.map(({ restarts }) => restarts));
+    const isNew = !workloadsIn(states[0] ?? []).some((each) => each.id === id);
+    if (isNew) counts.add(0);
+
+    return new Set(versions).size > 1 || counts.size > 1;
+  });
+}
+
 /** The user's own workloads and whatever they have open, and whatever else changed in the meantime. */
 function directionOf(
   { view, focus, lanes }: Watching,
   { groups }: TimelineModel,
-  isCreation: boolean,
+  states: States,
 ): Written {
   if (view === 'timeline') return { view, lanes: lanes?.join(' ') };
 
+  const [before = [], after = []] = [states[0], states.at(-1)];
+  const { isDemo, compare } = rankRecords(after);
   const isOpen = (id: string) => focus.subject.includes(`object:${id}`);
-  const workloads = groups.filter(({ workload }) => workload !== undefined);
-  const own = workloads.filter(({ workload }) => workload?.namespace !== demoNamespace);
+  const workloads = groups.flatMap(({ id, isNotable, workload }) =>
+    workload ? { id, isNotable, ...workload } : [],
+  );
+  const own = workloads.filter((each) => !isDemo(each));
   const isAboutOwn = own.some(({ isNotable }) => isNotable);
-  const drawn = workloads.filter(
+  const involved = workloads.filter(
     (each) => own.includes(each) || isOpen(each.id) || (each.isNotable && !isAboutOwn),
   );
+
+  // The point of a failure is what happens to the app, even if that is nothing.
+  const hasChanged = (name: string) => groups.some(({ id, isNotable }) => id === name && isNotable);
+  const [subject] =
+    hasChanged('control-plane') || hasChanged('workers') ? workloads.toSorted(compare) : [];
+  const drawn = workloads.filter((each) => each === subject || involved.includes(each));
   const names = drawn.map(({ id }) => nameOf(id));
   const listed = (all: readonly string[]) => all.slice(-limits.names).join(' ') || undefined;
   if (view === 'apps') return { view, show: listed(names) };
 
-  const hasChanged = (name: string) => groups.some(({ id, isNotable }) => id === name && isNotable);
+  const reworked = findReworked(states);
+  const isCreation = states.length === 2 && workloadsIn(after).length > workloadsIn(before).length;
   // Slow motion took them through every component, unless an open row or a layer had the room.
   const followsCreation = isCreation && focus.layer === 'status' && !focus.subject.some(isRowId);
   const hasControlPlane =
@@ -170,7 +211,11 @@ function directionOf(
 
   return {
     show: listed([...names, ...parts.flat()]),
-    highlight: listed(drawn.filter(({ id }) => isOpen(id)).map(({ id }) => nameOf(id))),
+    highlight: listed(
+      drawn
+        .filter(({ id }) => isOpen(id) || reworked.includes(nameOf(id)))
+        .map(({ id }) => nameOf(id)),
+    ),
     layer: focus.layer === 'status' ? undefined : focus.layer,
   };
 }
@@ -190,12 +235,20 @@ export async function outlineRun(watching: Watching, from?: number): Promise<Out
   if (first === undefined) return undefined;
 
   const timesMs = shorten([...inputs.map(({ atMs }) => atMs), momentMs]);
-  const steps = inputs.map((input, at) => ({
-    at: timeOf(timesMs[at] ?? 0),
-    ...actionOf(input.command),
-    ...(entries.includes(input) && input.index >= first.index ? { captions: {} } : { hide: true }),
+  const timed = inputs.map((input, at) => ({
+    ...input,
+    atMs: timesMs[at] ?? 0,
+    isShown: entries.includes(input) && input.index >= first.index,
   }));
   const endMs = timesMs.at(-1) ?? 0;
+  const stepsOf = (some: Readonly<typeof timed>, partsOfSecond: number) => [
+    ...some.map(({ atMs, command, isShown }) => ({
+      at: timeOf(atMs, partsOfSecond),
+      ...actionOf(command),
+      ...(isShown ? { captions: {} } : { hide: true }),
+    })),
+    { at: timeOf(endMs, partsOfSecond), hide: true },
+  ];
 
   // Asked for by name, the demo's workloads get groups of their own.
   const records = (await ask({ query: 'records', atMs: momentMs })) ?? [];
@@ -208,9 +261,9 @@ export async function outlineRun(watching: Watching, from?: number): Promise<Out
   const lanes = [...fixedGroups, ...names.map(({ name }) => name)];
   const timeline = await ask({ query: 'timeline', range, lanes });
 
-  const before = (await ask({ query: 'records', atMs: first.atMs })) ?? [];
-  const isCreation =
-    first === entries.at(-1) && workloadsIn(records).length > workloadsIn(before).length;
+  const shown = entries.slice(entries.indexOf(first));
+  const earlier = await Promise.all(shown.map(({ atMs }) => ask({ query: 'records', atMs })));
+  const states = [...earlier.map((each = []) => each), records];
 
   return {
     attributes: {
@@ -220,10 +273,14 @@ export async function outlineRun(watching: Watching, from?: number): Promise<Out
       runtime: run.runtime,
       proxy: run.proxyMode,
       equipped: run.equipped ? '' : undefined,
-      ...(timeline && directionOf(watching, timeline, isCreation)),
+      ...(timeline && directionOf(watching, timeline, states)),
       lang: language,
     },
-    steps: [...steps, { at: timeOf(endMs), hide: true }],
+    steps: stepsOf(timed, 1e6),
+    tidySteps: stepsOf(
+      tidyInputs(timed, ({ isShown }) => isShown),
+      10,
+    ),
     entries: entries.map((entry) => ({
       ...entry,
       label: timeline?.flags.find(({ root }) => root === outcomes[entry.index]?.root)?.labels[0],
@@ -234,28 +291,39 @@ export async function outlineRun(watching: Watching, from?: number): Promise<Out
   };
 }
 
-/** The outline as an element. `moments` are from the recording of that element without them. */
-export function markupOf({ attributes, steps }: Outline, moments: readonly Moment[] = []): string {
-  const lines = [...new Set(moments.map(({ line }) => line))];
-  const shown = steps.filter((step) => 'captions' in step);
-  const captioned = steps.map((step) => {
-    const number = shown.indexOf(step);
-    if (number === -1) return step;
-
-    // Only the first step needs to say how things stood.
-    const captions = moments
-      .filter(({ line, key }) => line === lines[number] && (key !== 'before' || number === 0))
-      .filter(({ key, text }) => key !== 'before' || text !== '')
-      .map(({ key, text }) => [key, text.slice(0, limits.captionLength)]);
-
-    return { ...step, captions: Object.fromEntries(captions) };
-  });
-
+export function markupOf(attributes: Written, steps: readonly Written[]): string {
   const head = Object.entries(attributes)
     .flatMap(([name, value]) => (value === undefined ? [] : `${name}="${value}"`))
     .join(' ');
-  const text = inertYaml(new Document(captioned, { aliasDuplicateObjects: false }));
+  const text = inertYaml(new Document(steps, { aliasDuplicateObjects: false }));
   return `<terrarium-scene ${head} autoplay><script type="text/steps">\n${text}</script></terrarium-scene>`;
+}
+
+/** A generated pod name or a pod's or Service's address, which only the exact history is sure to repeat. */
+const generatedName = /-[bcdfghjklmnpqrstvwxz2456789]{5}\b|\b(10|172)(\.\d+){3}\b/g;
+
+/** Records the tidy steps, and the exact ones if those don't end as the page did. The markup has no captions yet. */
+export async function recordDraft(outline: Outline, record: (script: Script) => Promise<Footage>) {
+  const attempt = async (steps: readonly Written[]) => {
+    const markup = markupOf(outline.attributes, steps);
+    const script = parseScript(findScenes(markup)[0] as FoundScene, 'en');
+    return { markup, script, footage: await record(script) };
+  };
+
+  const tidy = await attempt(outline.tidySteps);
+  const names = outline.tidySteps.flatMap(
+    ({ run, input }) => JSON.stringify([run, input]).match(generatedName) ?? [],
+  );
+  const seen = tidy.footage.frames.flatMap(({ diff }) => [...diff.added, ...diff.updated]);
+  const exists = (name: string) =>
+    seen.some((each) =>
+      each.table === 'pod'
+        ? each.name.endsWith(name) || each.ip === name
+        : each.table === 'object' && each.summary.includes(name),
+    );
+
+  const isFaithful = names.every(exists) && !compareEnding(tidy.footage, outline.records);
+  return isFaithful ? tidy : attempt(outline.steps);
 }
 
 /** The element in an example's file, with each `{en: …, ko: …}` replaced by its text in one language. */

@@ -20,7 +20,9 @@ export interface Film {
 
 export const round = (value: number): number => Math.round(value * 10) / 10;
 export const escapeXml = (text: string): string =>
-  text.replace(/\p{Cc}/gu, ' ').replace(/[<>&"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+  text
+    .replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, ' ')
+    .replace(/[<>&"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 /** The page's fonts, and then the viewer's for letters that a file doesn't embed. */
 export const fontFamilies = {

@@ -14,7 +14,7 @@ export function ShareBugButton() {
   if (page.address.embed !== undefined) return null;
 
   return (
-    <Button onClick={() => page.view.openDialog('share')} data-share-bug>
+    <Button onClick={() => page.view.openDialog('share-link')} data-share-bug>
       {say(texts.label())}
     </Button>
   );

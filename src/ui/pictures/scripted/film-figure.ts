@@ -54,9 +54,9 @@ function filmOf(root: HTMLElement, { recording }: Projector, frames: readonly Fr
   };
 }
 
-/** The result of the step that is shown, as a film of one frame. */
-export async function filmStep(root: HTMLElement, projector: Projector): Promise<Film> {
-  flushSync(() => projector.goTo(projector.frame.step, true));
+/** The end of the stop that is shown, as a film of one frame. */
+export async function filmStop(root: HTMLElement, projector: Projector): Promise<Film> {
+  flushSync(() => projector.goToStop(projector.stop, true));
   flushSync(() => projector.crop(true));
 
   try {

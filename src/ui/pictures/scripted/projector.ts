@@ -1,6 +1,7 @@
 // Shows the frames of a recording. The map reads a page's stores, so a figure has a page of its own,
 // which has no worker.
 import { frameMs, type RecordedFrame, type Recording } from '#scripted/script.ts';
+import { playedStops } from '#scripted/stops.ts';
 import { encodeLinkIfItFits } from '#session/links/encode-link.ts';
 import { Page } from '../../store/page.ts';
 import { Store } from '../../store/store.ts';
@@ -16,12 +17,12 @@ export interface ProjectorState {
 
 export class Projector extends Store<ProjectorState> {
   readonly page: Page;
-  readonly stepCount: number;
+  readonly stops: ReturnType<typeof playedStops>;
   private timer: ReturnType<typeof setInterval> | undefined;
 
   constructor(readonly recording: Recording) {
     super({ index: 0, isPlaying: false, isCropped: false });
-    this.stepCount = recording.frames.at(-1)?.step ?? 1;
+    this.stops = playedStops(recording);
     this.page = new Page({
       href: new URL('?embed=v1', location.href).href,
       openPort: () => {
@@ -33,6 +34,11 @@ export class Projector extends Store<ProjectorState> {
 
   get frame(): RecordedFrame {
     return this.recording.frames[this.state.index] as RecordedFrame;
+  }
+
+  /** The index of the stop that is shown. */
+  get stop(): number {
+    return this.stops.findLastIndex(({ first }) => first <= this.state.index);
   }
 
   get isAtEnd(): boolean {
@@ -84,14 +90,13 @@ export class Projector extends Store<ProjectorState> {
     this.setState({ index });
   }
 
-  /** Plays to the end of step `lastStep`, or else of the figure. At the end, it starts over. */
-  play(lastStep = this.stepCount): void {
+  /** Plays to the frame `last`, or else to the end of the figure. At the end, it starts over. */
+  play(last = this.recording.frames.length - 1): void {
     if (this.isAtEnd) this.seek(0);
 
     clearInterval(this.timer);
     this.timer = setInterval(() => {
-      const next = this.recording.frames[this.state.index + 1];
-      if (next === undefined || next.step > lastStep) this.pause();
+      if (this.state.index >= last) this.pause();
       else this.advance();
     }, frameMs);
     this.setState({ isPlaying: true });
@@ -109,13 +114,23 @@ export class Projector extends Store<ProjectorState> {
   /** Plays one step (1-based) from its start. With `isStill`, shows its result at once instead. */
   goTo(step: number, isStill: boolean): void {
     const { frames } = this.recording;
-    const wanted = Math.max(1, Math.min(step, this.stepCount));
+    const wanted = Math.max(1, Math.min(step, frames.at(-1)?.step ?? 1));
     const isInStep = (frame: RecordedFrame) => frame.step === wanted;
 
     this.pause();
     if (isStill || step > wanted) return this.seek(frames.findLastIndex(isInStep));
 
     this.seek(frames.findIndex(isInStep));
-    this.play(wanted);
+    this.play(frames.findLastIndex(isInStep));
+  }
+
+  /** Likewise for a stop, by its index. Does nothing if there is no such stop. */
+  goToStop(index: number, isStill: boolean): void {
+    const stop = this.stops[index];
+    if (stop === undefined) return;
+
+    this.pause();
+    this.seek(isStill ? stop.last : stop.first);
+    if (!isStill) this.play(stop.last);
   }
 }

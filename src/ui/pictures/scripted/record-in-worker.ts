@@ -1,5 +1,5 @@
 // Records a script in a worker of its own, which ends with the recording.
-import type { Recording, RecordReply, RecordRequest, Script } from '#scripted/script.ts';
+import type { Footage, RecordReply, RecordRequest, Script } from '#scripted/script.ts';
 import { mistakes, ScriptError } from '#scripted/texts.ts';
 import type { FromSession } from '#session/protocol.ts';
 import { createWorker } from '../../store/connection/worker-port.ts';
@@ -11,8 +11,8 @@ const maxRealMs = 180_000;
 export function recordInWorker(
   script: Script,
   signal: AbortSignal,
-  onFirstFrame: (recording: Recording) => void,
-): Promise<Recording> {
+  onFirstFrame?: (footage: Footage) => void,
+): Promise<Footage> {
   const worker = createWorker();
   let timer: ReturnType<typeof setTimeout> | undefined;
   const end = () => {
@@ -21,7 +21,7 @@ export function recordInWorker(
   };
 
   signal.addEventListener('abort', end);
-  return new Promise<Recording>((resolve, reject) => {
+  return new Promise<Footage>((resolve, reject) => {
     const stop = (why: string) =>
       reject(new ScriptError({ line: 0, sentence: mistakes.stopped({ why }) }));
     timer = setTimeout(
@@ -31,8 +31,8 @@ export function recordInWorker(
 
     worker.addEventListener('error', ({ message }) => stop(message || 'Worker'));
     worker.addEventListener('message', ({ data }: MessageEvent<RecordReply | FromSession>) => {
-      if (data.kind === 'first-frame') onFirstFrame(data.recording);
-      if (data.kind === 'recorded') resolve(data.recording);
+      if (data.kind === 'first-frame') onFirstFrame?.(data.footage);
+      if (data.kind === 'recorded') resolve(data.footage);
       if (data.kind === 'mistake') reject(new ScriptError(data.mistake));
       if (data.kind === 'crashed') stop(data.message);
     });

@@ -2,9 +2,10 @@
 // that put it in a post (decision 30).
 import { formatText } from '#actions/formats.ts';
 import type { Sentence } from '#actions/text.ts';
-import { frameMs, type RecordedFrame } from '#scripted/script.ts';
+import { frameMs } from '#scripted/script.ts';
 import { animateShapes, escapeXml, svgDocument, type Film } from '../image/film.ts';
 import { playerTexts } from './player-texts.ts';
+import type { Projector } from './projector.ts';
 import { runPlayer } from './standalone-player.ts';
 
 export const standaloneFileName = 'terrarium-figure.html';
@@ -18,8 +19,7 @@ const minNarrowScale = 0.9;
 export interface Standalone {
   readonly wide: Film;
   readonly narrow: Film;
-  /** One for each frame of the films. */
-  readonly frames: readonly Pick<RecordedFrame, 'step' | 'caption'>[];
+  readonly stops: Projector['stops'];
   readonly title: string;
   readonly language: 'en' | 'ko';
   readonly theme: 'light' | 'dark';
@@ -36,17 +36,11 @@ const heightOf = ({ wide, narrow, hasButtons }: Standalone): number =>
   Math.max(wide.height, Math.ceil(narrow.height * minNarrowScale)) +
   (hasButtons ? controlsHeight : 0);
 
-/** Back and Next go from caption to caption. */
-function listStops({ frames }: Standalone): string {
-  const starts = frames.flatMap(({ step, caption }, at) =>
-    step === frames[at - 1]?.step && caption === frames[at - 1]?.caption ? [] : at,
+function listStops({ stops }: Standalone): string {
+  const items = stops.map(
+    ({ first, last, caption }) =>
+      `<li data-stop data-from="${first * frameMs}" data-to="${last * frameMs}">${escapeXml(caption)}</li>`,
   );
-
-  const items = starts.map((first, at) => {
-    const last = (starts[at + 1] ?? frames.length) - 1;
-    const caption = escapeXml(frames[first]?.caption ?? '');
-    return `<li data-from="${first * frameMs}" data-to="${last * frameMs}">${caption}</li>`;
-  });
 
   return `<ol id="stops" hidden>${items.join('')}</ol>`;
 }
@@ -95,7 +89,7 @@ function drawingOf(film: Film, id: 'wide' | 'narrow'): string {
 
 /** The whole document. Its own policy forbids every request. */
 export function standaloneHtml(figure: Standalone): string {
-  const { language, title, frames, fontRules, playsByItself } = figure;
+  const { language, title, wide, fontRules, playsByItself } = figure;
   const policy =
     "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; font-src data:";
 
@@ -107,7 +101,7 @@ export function standaloneHtml(figure: Standalone): string {
     `<div id="drawings" role="img" aria-label="${escapeXml(figure.wide.title)}">`,
     `${drawingOf(figure.wide, 'wide')}${drawingOf(figure.narrow, 'narrow')}</div>`,
     `<p id="caption" aria-live="polite"></p>${listStops(figure)}${controlsOf(figure)}`,
-    `<script>(${runPlayer})(${(frames.length - 1) * frameMs},${playsByItself})</script></body></html>`,
+    `<script>(${runPlayer})(${(wide.frames.length - 1) * frameMs},${playsByItself})</script></body></html>`,
   ].join('');
 }
 

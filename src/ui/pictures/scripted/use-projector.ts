@@ -1,7 +1,7 @@
 // Parses and records a scene for a component.
 import { useEffect, useState } from 'react';
 import { parseScript, type SceneSource } from '#scripted/parse-script.ts';
-import type { Recording } from '#scripted/script.ts';
+import { applyCaptions } from '#scripted/stops.ts';
 import { mistakes, ScriptError, type Mistake } from '#scripted/texts.ts';
 import { useSettings } from '../../store/use-page.ts';
 import { Projector } from './projector.ts';
@@ -23,16 +23,13 @@ export function useProjector(source: SceneSource | undefined): Prepared {
     if (source === undefined) return undefined;
 
     const abort = new AbortController();
-    const showPoster = (first: Recording) =>
-      setPrepared({ source, projector: new Projector(first) });
-
     const prepare = async () => {
-      const recording = await recordInWorker(
-        parseScript(source, language),
-        abort.signal,
-        showPoster,
+      const script = parseScript(source, language);
+      const footage = await recordInWorker(script, abort.signal, (first) =>
+        setPrepared({ source, projector: new Projector(applyCaptions(first, script)) }),
       );
-      const projector = new Projector(recording);
+
+      const projector = new Projector(applyCaptions(footage, script));
       abort.signal.addEventListener('abort', () => projector.pause());
       setPrepared({ source, projector, isComplete: true });
     };

@@ -10,7 +10,15 @@ import { allTabs, bringForward, sendBack, type Tab } from './tabs.ts';
  * `process:m-k8s/etcd`, `pod:<uid>`, `wire:...`. A dot is `message:<event>` or `call:<event>`.
  */
 export type SelectableId = string;
-export type Dialog = 'break' | 'class' | 'clusters' | 'help' | 'new-cluster' | 'search' | 'share';
+export type Dialog =
+  | 'break'
+  | 'class'
+  | 'clusters'
+  | 'help'
+  | 'new-cluster'
+  | 'search'
+  | 'share'
+  | 'share-link';
 
 export interface ViewState {
   readonly selected: SelectableId | undefined;

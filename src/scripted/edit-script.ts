@@ -1,0 +1,148 @@
+// The changes that Share's controls make to a figure's markup. They keep the author's comments.
+import { isMap, parseDocument, type Document, type YAMLMap, type YAMLSeq } from 'yaml';
+import { findScenes, headPattern, inertYaml } from './markup.ts';
+import { shownSteps, type Footage, type Script, type Segment, type Stop } from './script.ts';
+import { applyCaptions } from './stops.ts';
+
+/** `change` gets the steps that are shown. The markup must be a valid script. */
+function editSteps(markup: string, change: (steps: YAMLMap[], document: Document) => void): string {
+  const [scene] = findScenes(markup);
+  if (!scene?.steps) return markup;
+
+  const document: Document = parseDocument(scene.steps);
+  const { items } = document.contents as YAMLSeq<YAMLMap>;
+  change(
+    items.filter((step) => step.get('hide') !== true),
+    document,
+  );
+  return markup.replace(scene.writtenSteps, () => `\n${inertYaml(document)}`);
+}
+
+function setCaption(step: YAMLMap, document: Document, key: string, caption: string): void {
+  if (!isMap(step.get('captions'))) step.set('captions', document.createNode({}));
+  step.setIn(['captions', key], caption);
+}
+
+function setCutKeys(step: YAMLMap, document: Document, keys: readonly string[]): void {
+  if (keys.length === 0) step.delete('cut');
+  else step.set('cut', document.createNode([...new Set(keys)], { flow: true }));
+}
+
+const keysOf = ({ segments }: Stop) => segments.map(({ key }) => key);
+
+/** Rewords, cuts or restores one of `stops`, and leaves the others as they are. */
+export function editStop(
+  markup: string,
+  stops: readonly Stop[],
+  stop: Stop,
+  { caption, isCut }: Partial<Pick<Stop, 'caption' | 'isCut'>>,
+): string {
+  return editSteps(markup, (steps, document) => {
+    const step = steps[stop.step - 1];
+    if (step === undefined) return;
+
+    if (stop.segments.length === 0) {
+      if (caption !== undefined) step.set('say', caption);
+      if (isCut === true) step.set('cut', true);
+      if (isCut === false) step.delete('cut');
+      return;
+    }
+
+    const others = stops.filter((each) => each.step === stop.step && each !== stop);
+    const cut = others.filter((each) => each.isCut && each.key !== undefined);
+
+    if (caption !== undefined || stop.key === undefined) {
+      const isShared = others.some(({ key }) => key === stop.key);
+      const keys = stop.key === undefined || isShared ? keysOf(stop) : [stop.key];
+      for (const key of keys) setCaption(step, document, key, caption ?? stop.caption);
+
+      // A stop that would fall back to one of these keys gets its own.
+      for (const other of others)
+        for (const { key, fallbacks } of other.segments) {
+          if (other.key === key || !fallbacks.some((each) => keys.includes(each))) continue;
+
+          setCaption(step, document, key, other.caption);
+          if (other.isCut) cut.push(other);
+        }
+    }
+
+    if (isCut ?? stop.isCut) cut.push(stop);
+    setCutKeys(step, document, cut.flatMap(keysOf));
+  });
+}
+
+export type Attributes = Readonly<Record<string, string | undefined>>;
+
+/** Undefined removes an attribute. */
+export function editAttributes(markup: string, changes: Attributes): string {
+  const written = Object.entries({ ...findScenes(markup)[0]?.attributes, ...changes });
+
+  return markup.replace(headPattern, (head) => {
+    const pairs = written
+      // A fenced block's commands count as `command`, but they stay in their block.
+      .filter(([name, value]) => value !== undefined && (name in changes || head.includes(name)))
+      .map(([name, value = '']) =>
+        value === ''
+          ? name
+          : `${name}="${value.replaceAll('&', '&amp;').replaceAll('"', '&quot;')}"`,
+      );
+
+    return `<${['terrarium-scene', ...pairs].join(' ')}>`;
+  });
+}
+
+/** Other parts or another start can change a segment's key, but not what we say about it. */
+function identify({ frames }: Footage, script: Script) {
+  return shownSteps(script).map(({ atMs }, index) => {
+    const all = frames.flatMap(({ step, segment }) => (step === index + 1 && segment) || []);
+    const segments = [...new Map(all.map((each) => [each.key, each])).values()];
+    const when = atMs === undefined ? `step ${index}` : Math.ceil(atMs / 100);
+    const nameOf = ({ key, text }: Segment) => (key === 'before' || key === 'start' ? key : text);
+
+    return segments.map((segment, at) => {
+      const earlier = segments.slice(0, at).filter((each) => nameOf(each) === nameOf(segment));
+      return { ...segment, id: `${when} ${earlier.length} ${nameOf(segment)}` };
+    });
+  });
+}
+
+/** Carries the author's words and cuts from one recording of a draft to the next. */
+export class CaptionEdits {
+  private readonly edits = new Map<string, { caption: string | undefined; isCut: boolean }>();
+
+  /** Notes where the script differs from our own captions for its footage. */
+  read(footage: Footage, script: Script): void {
+    const steps = identify(footage, script);
+
+    for (const { step, segments, key, caption, isCut } of applyCaptions(footage, script).stops)
+      for (const { id, key: own, text } of steps[step - 1] ?? []) {
+        if (!segments.some((each) => each.key === own)) continue;
+        if (own === 'before' && key === undefined) continue;
+
+        this.edits.set(id, { caption: caption === text ? undefined : caption, isCut });
+      }
+  }
+
+  /** Gives every segment a caption: the author's, or else ours. */
+  write(markup: string, footage: Footage, script: Script): string {
+    return editSteps(markup, (steps, document) => {
+      for (const [index, segments] of identify(footage, script).entries()) {
+        const step = steps[index];
+        if (step === undefined || segments.length === 0) continue;
+
+        // Only the first step needs to say how things stood.
+        const listed = segments
+          .map(({ id, key, text }) => ({ key, text, ...this.edits.get(id) }))
+          .filter(({ key, text, caption }) => key !== 'before' || caption || (index === 0 && text));
+        const captions = listed.map(({ key, text, caption = text }) => [key, caption]);
+
+        step.set('captions', document.createNode(Object.fromEntries(captions)));
+        setCutKeys(
+          step,
+          document,
+          listed.flatMap(({ key, isCut }) => (isCut ? key : [])),
+        );
+      }
+    });
+  }
+}

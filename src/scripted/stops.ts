@@ -1,0 +1,180 @@
+// Turns footage into a figure: gives each stop its caption and the time to read it, and drops those
+// that are cut. It runs no simulation, so Share does it again after every edit.
+import { applyDiff } from '#scene/history/diff.ts';
+import type { SceneDiff, SceneRecord } from '#scene/history/records.ts';
+import { frameMs, limits, readingMs, shownSteps } from './script.ts';
+import type { Footage, RecordedFrame, Recording, Script, Segment, Step, Stop } from './script.ts';
+import { fail, mistakes, type Mistake } from './texts.ts';
+
+const lastFrameMs = 1200;
+/** For a caption that comes back within its step, as in a crash loop. */
+const rereadMs = 800;
+const noChange: SceneDiff = { added: [], updated: [], removed: [] };
+
+/** Copies that keep a frame on screen for `count` more. */
+export const repeatsOf = (frame: RecordedFrame, count: number): RecordedFrame[] =>
+  Array.from({ length: count }, () => ({ ...frame, diff: noChange, dots: [], isRepeat: true }));
+
+export const framesToRead = (text: string, isKnown: boolean): number =>
+  Math.ceil(Math.min(readingMs(text), isKnown ? rereadMs : Infinity) / frameMs);
+
+export function diffBetween(
+  before: ReadonlyMap<string, SceneRecord>,
+  after: typeof before,
+): SceneDiff {
+  const changed = [...after.values()].filter((record) => before.get(record.id) !== record);
+  return {
+    added: changed.filter(({ id }) => !before.has(id)),
+    updated: changed.filter(({ id }) => before.has(id)),
+    removed: [...before.values()].filter(({ id }) => !after.has(id)),
+  };
+}
+
+/** What a step's `captions` and `cut` say about one of its frames. */
+export function lookUpCaption(
+  { captions = {}, cut = [] }: Step,
+  { segment, caption }: RecordedFrame,
+): Pick<Stop, 'key' | 'caption' | 'isCut'> {
+  if (segment === undefined) return { key: undefined, caption, isCut: cut === true };
+
+  const key = [segment.key, ...segment.fallbacks].find((each) => Object.hasOwn(captions, each));
+  if (key === undefined) return { key, caption: segment.text, isCut: true };
+
+  return { key, caption: captions[key] ?? '', isCut: cut === true || cut.includes(segment.key) };
+}
+
+interface Clip extends Omit<Stop, 'first' | 'last'> {
+  readonly segments: Segment[];
+  readonly frames: RecordedFrame[];
+}
+
+/** Neighboring segments that fall back to one caption are one stop. */
+function divide({ frames }: Footage, steps: readonly Step[]): readonly Clip[] {
+  const clips: Clip[] = [];
+
+  for (const frame of frames) {
+    const { step, segment } = frame;
+    const { key, caption, isCut } = lookUpCaption(steps[step - 1] as Step, frame);
+    let clip = clips.at(-1);
+    if (
+      clip?.step !== step ||
+      clip.key !== key ||
+      clip.caption !== caption ||
+      clip.isCut !== isCut
+    ) {
+      clip = { step, key, caption, isCut, segments: [], frames: [] };
+      clips.push(clip);
+    }
+
+    if (segment !== undefined && segment.key !== clip.segments.at(-1)?.key)
+      clip.segments.push(segment);
+    clip.frames.push(frame);
+  }
+
+  return clips;
+}
+
+/**
+ * Holds frames until there are `count`. A hop that is under way at the end belongs to the next
+ * caption, so the time then goes to the hops before it.
+ */
+function stretch(frames: readonly RecordedFrame[], count: number): readonly RecordedFrame[] {
+  const hopAt = (index: number) => frames[index]?.motion?.hop?.number;
+  const hopEnds = frames
+    .slice(0, -1)
+    .filter((_, at) => hopAt(at) !== undefined && hopAt(at) !== hopAt(at + 1));
+  const endsInHop = hopAt(frames.length - 1) !== undefined && hopEnds.length > 0;
+
+  const held = endsInHop ? hopEnds : frames.slice(-1);
+  const repeats = Math.ceil((count - frames.length) / held.length);
+  return frames.flatMap((frame) => [
+    frame,
+    ...repeatsOf(frame, held.includes(frame) ? repeats : 0),
+  ]);
+}
+
+function findUnknownKeys({ frames }: Footage, steps: readonly Step[]): readonly Mistake[] {
+  return steps.flatMap(({ line, captions = {}, cut = [] }, at) => {
+    const known = new Set(
+      frames.flatMap(({ step, segment }) =>
+        step === at + 1 && segment ? [segment.key, ...segment.fallbacks] : [],
+      ),
+    );
+    const used = [...Object.keys(captions), ...(cut === true ? [] : cut)];
+    const key = used.find((each) => !known.has(each));
+    if (key === undefined) return [];
+
+    return { line, sentence: mistakes.noStop({ key, known: [...known].join(', ') }) };
+  });
+}
+
+/**
+ * `script` must have the `footageKey` of the one that was recorded.
+ * @throws a `ScriptError` if the result is far too long.
+ */
+export function applyCaptions(footage: Footage, script: Script): Recording {
+  const steps = shownSteps(script);
+  const frames: RecordedFrame[] = [];
+  const stops: Stop[] = [];
+  const table = new Map<string, SceneRecord>();
+  let shown: ReadonlyMap<string, SceneRecord> = new Map();
+
+  for (const { frames: recorded, ...stop } of divide(footage, steps)) {
+    const { caption, isCut } = stop;
+    const earlier = stops.filter((each) => !each.isCut && each.step === stop.step);
+    const step = (frames.at(-1)?.step ?? 0) + (earlier.length === 0 ? 1 : 0);
+
+    // A stop's first frame also brings the changes of the cut ones before it.
+    const own = recorded.map((frame, at) => {
+      applyDiff(table, frame.diff);
+      return { ...frame, step, caption, diff: at === 0 ? diffBetween(shown, table) : frame.diff };
+    });
+
+    const first = frames.length;
+    if (!isCut) {
+      // Without `captions`, the recorder has left time to read.
+      const isKnown = earlier.some((each) => each.caption === caption);
+      frames.push(...stretch(own, stop.key === undefined ? 0 : framesToRead(caption, isKnown)));
+      shown = new Map(table);
+    }
+
+    stops.push({ ...stop, first, last: frames.length - 1 });
+    if (frames.length > limits.frames) fail(0, mistakes.playsLong({ seconds: limits.playSeconds }));
+  }
+
+  // If every stop is cut, the figure is a still of the result.
+  if (frames.length === 0) {
+    const last = footage.frames.at(-1) as RecordedFrame;
+    frames.push({ ...last, step: 1, caption: '', diff: diffBetween(shown, table) });
+  }
+
+  const warnings = [...footage.warnings, ...findUnknownKeys(footage, steps)];
+  if (frames.findLastIndex(({ isRepeat }) => !isRepeat) * frameMs > limits.playSeconds * 1000)
+    warnings.push({ line: 0, sentence: mistakes.playsLong({ seconds: limits.playSeconds }) });
+
+  frames.push(...repeatsOf(frames.at(-1) as RecordedFrame, lastFrameMs / frameMs));
+  return { ...footage, frames, stops, warnings };
+}
+
+/** The stops that Back and Next go through, in every form of the figure. They cover all frames. */
+export function playedStops({ stops, frames }: Recording) {
+  const kept = stops.filter(({ isCut }) => !isCut);
+  return (kept.length > 0 ? kept : [{ first: 0, caption: '' }]).map(({ first, caption }, at) => ({
+    caption,
+    first,
+    last: (kept[at + 1]?.first ?? frames.length) - 1,
+  }));
+}
+
+/** Two scripts with the same key have the same footage. */
+export function footageKey(script: Script): string {
+  // A step without words of its own may keep the caption before it.
+  const inherits = shownSteps(script).some(({ say, captions }) => (say ?? captions) === undefined);
+  const steps = script.steps.map((step) =>
+    inherits ? step : { ...step, cut: undefined, captions: step.captions && {} },
+  );
+
+  return JSON.stringify({ ...script, steps }, (name, value: unknown) =>
+    name === 'line' && typeof value === 'number' ? undefined : value,
+  );
+}

@@ -1,0 +1,176 @@
+// What a figure draws: its picture, its parts and its layer.
+import { useState } from 'react';
+import { ChevronDown } from 'lucide-react';
+import { DropdownMenu } from 'radix-ui';
+import { defineTexts } from '#actions/text.ts';
+import { layerNames } from '#scene/map/focus.ts';
+import * as layers from '#scene/map/layers.ts';
+import type { Attributes } from '#scripted/edit-script.ts';
+import { limits, type Footage } from '#scripted/script.ts';
+import { say } from '../../i18n/say.ts';
+import menu from '../../design/menu.module.css';
+import css from './post.module.css';
+
+const texts = defineTexts('figureDrawing', {
+  picture: { en: 'Picture', ko: '보기' },
+  machines: { en: 'Machines', ko: '머신' },
+  apps: { en: 'Apps', ko: '앱' },
+  timeline: { en: 'Timeline', ko: '타임라인' },
+  parts: { en: 'Parts: {{names}}', ko: '표시: {{names}}' },
+  all: { en: 'all', ko: '전체' },
+  layer: { en: 'Layer', ko: '레이어' },
+});
+
+const partTexts = defineTexts('figurePart', {
+  'control-plane': { en: 'control plane', ko: '컨트롤 플레인' },
+  masters: { en: 'masters', ko: '마스터' },
+  'api-server': { en: 'API server', ko: 'API 서버' },
+  workers: { en: 'workers', ko: '워커' },
+  runtime: { en: 'container runtime', ko: '컨테이너 런타임' },
+  requests: { en: 'visitors', ko: '방문자' },
+});
+
+/** What each picture can draw besides workloads. */
+const fixedParts = {
+  machines: [
+    'control-plane',
+    'masters',
+    'etcd',
+    'api-server',
+    'workers',
+    'kubelet',
+    'kube-proxy',
+    'runtime',
+  ],
+  apps: [],
+  timeline: ['requests', 'workers', 'control-plane'],
+};
+type View = keyof typeof fixedParts;
+const views = Object.keys(fixedParts) as View[];
+
+const wordsOf = (text = ''): readonly string[] => text.match(/[^\s,]+/g) ?? [];
+const listOf = (names: readonly string[]) => names.slice(-limits.names).join(' ') || undefined;
+const labelOf = (name: string): string =>
+  Object.hasOwn(partTexts, name) ? say(partTexts[name as keyof typeof partTexts]()) : name;
+
+interface DrawingProps {
+  readonly attributes: Attributes;
+  readonly footage: Footage | undefined;
+  readonly onChange: (changes: Attributes) => void;
+}
+
+export function DrawingControls({ attributes, footage, onChange }: DrawingProps) {
+  const { show, highlight, layer, lanes } = attributes;
+  const view = views.find((each) => each === attributes['view']) ?? 'machines';
+  const workloads = Object.keys(footage?.colors ?? {}).map((id) => id.replace(/^default\//, ''));
+  const [left, setLeft] = useState<Partial<Record<View, Attributes>>>({});
+
+  // Only workloads are in every picture. The rest comes back with the picture that had it.
+  const chooseView = (next: View) => {
+    setLeft({ ...left, [view]: { show, highlight, layer, lanes } });
+    onChange({
+      view: next === 'machines' ? undefined : next,
+      show: listOf(wordsOf(show).filter((name) => workloads.includes(name))),
+      highlight: undefined,
+      layer: undefined,
+      lanes: undefined,
+      ...left[next],
+    });
+  };
+
+  const isTimeline = view === 'timeline';
+  const chooseParts = (names: readonly string[]) => {
+    const lit = wordsOf(highlight).filter(
+      (name) => names.includes(name) || !workloads.includes(name),
+    );
+    onChange(
+      isTimeline ? { lanes: listOf(names) } : { show: listOf(names), highlight: listOf(lit) },
+    );
+  };
+
+  return (
+    <>
+      <select
+        aria-label={say(texts.picture())}
+        value={view}
+        onChange={({ target }) => chooseView(target.value as View)}
+        data-figure-view
+      >
+        {views.map((name) => (
+          <option key={name} value={name}>
+            {say(texts[name]())}
+          </option>
+        ))}
+      </select>
+      <PartsMenu
+        known={[
+          ...workloads.map((id) => (isTimeline ? id.replace(/.*\//, '') : id)),
+          ...fixedParts[view],
+        ]}
+        named={wordsOf(isTimeline ? lanes : show)}
+        onChange={chooseParts}
+      />
+      {view === 'machines' && (
+        <select
+          aria-label={say(texts.layer())}
+          value={layer ?? 'status'}
+          onChange={({ target: { value } }) =>
+            onChange({ layer: value === 'status' ? undefined : value })
+          }
+          data-figure-layer
+        >
+          {layerNames.map((name) => (
+            <option
+              key={name}
+              value={name}
+            >{`${say(texts.layer())}: ${say({ ...layers }[name].title)}`}</option>
+          ))}
+        </select>
+      )}
+    </>
+  );
+}
+
+interface PartsProps {
+  readonly known: readonly string[];
+  /** None means all of them. */
+  readonly named: readonly string[];
+  readonly onChange: (names: readonly string[]) => void;
+}
+
+/** The page's `Menu` would lie outside the dialog, which doesn't let it scroll. */
+function PartsMenu({ known, named, onChange }: PartsProps) {
+  const chosen = named.length === 0 ? known : named;
+  const names = named.map(labelOf).join(', ') || say(texts.all());
+
+  return (
+    <DropdownMenu.Root modal={false}>
+      <DropdownMenu.Trigger className={css.parts} data-figure-parts>
+        <span>{say(texts.parts({ names }))}</span>
+        <ChevronDown size={14} aria-hidden="true" />
+      </DropdownMenu.Trigger>
+      <DropdownMenu.Content
+        className={menu.menu}
+        align="start"
+        sideOffset={4}
+        collisionPadding={24}
+        loop
+      >
+        {[...new Set([...known, ...named])].map((name) => (
+          <DropdownMenu.CheckboxItem
+            key={name}
+            className={menu.item}
+            checked={chosen.includes(name)}
+            onCheckedChange={(isOn) =>
+              onChange(isOn ? [...chosen, name] : chosen.filter((each) => each !== name))
+            }
+            data-part={name}
+          >
+            <span translate="no">{labelOf(name)}</span>
+            <DropdownMenu.ItemIndicator aria-hidden="true">✓</DropdownMenu.ItemIndicator>
+          </DropdownMenu.CheckboxItem>
+        ))}
+      </DropdownMenu.Content>
+    </DropdownMenu.Root>
+  );
+}

@@ -1,0 +1,192 @@
+// Copies or saves a figure in the chosen form.
+import { useMemo, useState, type ReactNode } from 'react';
+import { textsIn } from '#actions/credentials.ts';
+import { defineTexts } from '#actions/text.ts';
+import { isOwn } from '#scene/view/application.ts';
+import { forMarkdown, forMdx } from '#scripted/markup.ts';
+import { Button } from '../../design/Button.tsx';
+import { say } from '../../i18n/say.ts';
+import { useTranslation } from '../../i18n/translate.ts';
+import {
+  fileSnippet,
+  inlineSnippet,
+  standaloneFileName,
+  standaloneHtml,
+} from '../../pictures/scripted/standalone.ts';
+import { useStoreState } from '../../store/store.ts';
+import type { Figure } from './figure-editor.ts';
+import { Footer, footerTexts, scriptTag, useDelivery, useHostUrl } from './Footer.tsx';
+import type { Form, LiveFormName } from './FormMenu.tsx';
+import { withReservedHeight, type Heights } from './Ruler.tsx';
+import {
+  filmImage,
+  filmStandalone,
+  type ExportJob,
+  type ExportProgress,
+  type Studio,
+} from './use-export.ts';
+
+const texts = defineTexts('figureExport', {
+  cancel: { en: 'Cancel', ko: '취소' },
+  copyShort: { en: 'Copy its iframe', ko: 'iframe 복사' },
+  snippet: {
+    en: 'Paste it into HTML, Markdown or MDX. Nothing to host. Readers get only what the preview shows.',
+    ko: 'HTML, Markdown, MDX에 붙여 넣으면 끝이에요. 미리 보기에 나오는 내용만 담겨요.',
+  },
+  html: {
+    en: 'Put the file beside your post, and paste its iframe. It holds only what the preview shows.',
+    ko: '파일을 글과 같은 폴더에 두고 iframe을 붙여 넣으세요. 미리 보기에 나오는 내용만 담겨요.',
+  },
+  image: {
+    en: "The file also holds the script's commands and YAML, even those that are hidden or cut.",
+    ko: '숨기거나 뺀 단계까지, 스크립트의 명령과 YAML이 파일에 함께 담겨요.',
+  },
+  script: {
+    en: 'Your post gets the whole script, with the steps that are hidden or cut.',
+    ko: '숨기거나 뺀 단계까지 스크립트 전체가 글에 들어가요.',
+  },
+});
+
+type FigureFormName = Exclude<Form, LiveFormName>;
+
+function kindOf(form: FigureFormName) {
+  if (form === 'snippet' || form === 'html') return form;
+  return form === 'hosted' || form === 'mdx' ? 'script' : 'image';
+}
+
+/** A snippet only has drawings. The other forms can run the script again. */
+function contentsOf(figure: Figure | undefined, isDrawingOnly: boolean) {
+  if (figure === undefined) return { contents: [] };
+
+  const { frames, run } = figure.recording;
+  const lines = frames.flatMap(({ caption, command }) => [caption, command?.line, command?.output]);
+  const drawn = { text: [...new Set(lines)].join('\n') };
+  if (isDrawingOnly) return { contents: [drawn] };
+
+  const secrets = figure.footage.frames
+    .flatMap(({ diff }) => diff.added.filter((each) => each.table === 'object'))
+    .filter((each) => each.kind === 'Secret' && each.owner === null && isOwn(each));
+
+  return { contents: [drawn, ...textsIn(run)], secrets: secrets.map(({ name }) => name) };
+}
+
+interface FigureFooterProps {
+  readonly form: FigureFormName;
+  readonly menu: ReactNode;
+  readonly markup: string;
+  readonly figure: Figure | undefined;
+  /** Undefined until the preview shows `markup`. */
+  readonly studio: Studio | undefined;
+  readonly heights: Heights | undefined;
+  readonly job: ExportJob;
+}
+
+/** The snippet and the HTML file come from one film, which is kept until the figure changes. */
+function useStandalone(figure: Figure | undefined, job: ExportJob) {
+  const [latest, setLatest] = useState<{
+    figure: typeof figure;
+    html: string;
+    inline: string;
+    short: string;
+    kilobytes: number;
+  }>();
+  const made = latest?.figure === figure ? latest : undefined;
+
+  const make = async (studio: Studio) => {
+    if (made !== undefined) return made;
+
+    const filmed = await job.run((progress) => filmStandalone(studio, progress));
+    const html = standaloneHtml(filmed);
+    const inline = inlineSnippet(filmed, html);
+    const kilobytes = Math.ceil(new Blob([inline]).size / 1000);
+    const result = { figure, html, inline, kilobytes, short: fileSnippet(filmed) };
+    setLatest(result);
+    return result;
+  };
+
+  return { made, make };
+}
+
+export function FigureFooter({
+  form,
+  menu,
+  markup,
+  figure,
+  studio,
+  heights,
+  job,
+}: FigureFooterProps) {
+  const { t } = useTranslation('panels');
+  const kind = kindOf(form);
+  const hostUrl = useHostUrl(form === 'hosted');
+  const { copy, save, outcome } = useDelivery(form + markup);
+  const { made, make } = useStandalone(figure, job);
+  const carried = useMemo(
+    () => contentsOf(figure, kind === 'snippet' || kind === 'html'),
+    [figure, kind],
+  );
+
+  const codes: Partial<Record<Form, () => string | undefined>> = {
+    snippet: () => made?.inline,
+    hosted: () =>
+      hostUrl && `${scriptTag(hostUrl)}\n${withReservedHeight(forMarkdown(markup), heights)}`,
+    mdx: () => forMdx(markup),
+  };
+  const text = studio && codes[form]?.();
+
+  const take = (ready: Studio) => {
+    if (form === 'hosted' || form === 'mdx' || form === 'snippet')
+      copy(text ?? make(ready).then(({ inline }) => inline));
+    else if (form === 'html')
+      save(
+        make(ready).then(({ html }) => new File([html], standaloneFileName, { type: 'text/html' })),
+      );
+    else save(job.run((progress) => filmImage(ready, form, progress)));
+  };
+
+  const labelOf = () => {
+    if (form === 'hosted' || form === 'mdx') return say(footerTexts.copy());
+    if (form === 'snippet')
+      return say(footerTexts.copy()) + (made ? ` · ${made.kilobytes} kB` : '');
+    return say(
+      footerTexts.download({ format: form === 'html' ? 'HTML' : t(`share.format.${form}`) }),
+    );
+  };
+
+  return (
+    <Footer
+      warning={texts[kind]()}
+      needsHost={kind === 'script'}
+      code={{ id: form, text }}
+      outcome={outcome}
+      {...carried}
+    >
+      {job.progress && <ProgressBar progress={job.progress} />}
+      <fieldset hidden={job.progress !== undefined}>{menu}</fieldset>
+      {form === 'html' && made && (
+        <Button onClick={() => copy(made.short)}>{say(texts.copyShort())}</Button>
+      )}
+      {job.progress ? (
+        <Button onClick={job.cancel} data-cancel-export>
+          {say(texts.cancel())}
+        </Button>
+      ) : (
+        <Button
+          kind="primary"
+          disabled={(kind === 'script' ? text : studio) === undefined}
+          onClick={() => studio && take(studio)}
+          {...{ [form in codes ? 'data-copy' : 'data-save']: form }}
+          data-make-snippet={form === 'snippet' || undefined}
+        >
+          {labelOf()}
+        </Button>
+      )}
+    </Footer>
+  );
+}
+
+function ProgressBar({ progress }: { readonly progress: ExportProgress }) {
+  const { t } = useTranslation('panels');
+  const percent = useStoreState(progress, (state) => state.percent);
+  return <progress max={100} value={percent} aria-label={t('share.encoding')} />;
+}

@@ -1,0 +1,170 @@
+// The bottom of each of Share's tabs: what the chosen form gives away, and the buttons that take it.
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { findCredentials, type NamedText } from '#actions/credentials.ts';
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import { release } from '#session/links/release.ts';
+import { download } from '../../design/download.ts';
+import { say } from '../../i18n/say.ts';
+import { useTranslation } from '../../i18n/translate.ts';
+import { findRelease } from '../../store/start/releases.ts';
+import { usePage } from '../../store/use-page.ts';
+import { credentialTexts } from '../credentials.ts';
+import css from './share.module.css';
+
+export const footerTexts = defineTexts('shareFooter', {
+  copy: { en: 'Copy for my post', ko: '글에 넣을 코드 복사' },
+  show: { en: 'Show as text', ko: '텍스트로 보기' },
+  text: { en: 'Text to copy', ko: '복사할 텍스트' },
+  download: { en: 'Download {{format}}', ko: '{{format}} 내려받기' },
+  local: {
+    en: 'This points at {{hostname}}, so your readers can\'t load it. Publish Terrarium with "terrarium export" first.',
+    ko: '{{hostname}} 주소는 이 컴퓨터에서만 열려요. 먼저 "terrarium export"로 Terrarium을 게시하세요.',
+  },
+});
+
+/** Where a post should load Terrarium from. A post outlives many releases, so that's this one if the host keeps it. */
+export function useHostUrl(isNeeded: boolean): string | undefined {
+  const page = usePage();
+  const [url, setUrl] = useState<string>();
+  useEffect(() => {
+    const { pageUrl } = page.address;
+    if (isNeeded)
+      page.errors.catch(findRelease(pageUrl, release).then((found = pageUrl) => setUrl(found)));
+  }, [page, isNeeded]);
+
+  return url;
+}
+
+export const scriptTag = (hostUrl = ''): string =>
+  `<script src="${hostUrl}embed.js" defer></script>`;
+
+/** A browser only lets a click copy at once, so a text that takes time is handed over as a promise. */
+async function writeToClipboard(text: string | Promise<string>): Promise<void> {
+  if (typeof text === 'string') return navigator.clipboard.writeText(text);
+
+  const blob = text.then((made) => new Blob([made], { type: 'text/plain' }));
+  // The caller reports a text that couldn't be made.
+  blob.catch(() => undefined);
+  return navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })]);
+}
+
+/** Copies or saves, and keeps the outcome for as long as `subject` stays the same. */
+export function useDelivery(subject = '') {
+  const page = usePage();
+  const { t } = useTranslation('panels');
+  const [outcome, setOutcome] = useState<{ subject: string; status: string; byHand?: string }>();
+
+  const attempt = (work: () => Promise<{ status: string; byHand?: string }>) => {
+    const explain = ({ name, message: why }: Error) => ({
+      status: name === 'AbortError' ? '' : t('share.failed', { why }),
+    });
+
+    setOutcome(undefined);
+    page.errors.catch(
+      work()
+        .catch(explain)
+        .then((result) => setOutcome({ ...result, subject })),
+    );
+  };
+
+  const copy = (text: string | Promise<string>) =>
+    attempt(async () => {
+      const isCopied = await writeToClipboard(text).then(
+        () => true,
+        () => false,
+      );
+      const made = await text;
+      return isCopied ? { status: t('share.copied') } : { status: t('share.byHand'), byHand: made };
+    });
+
+  const save = (making: Promise<File>) =>
+    attempt(async () => {
+      const file = await making;
+      download(file);
+      return { status: t('share.saved', { name: file.name, size: Math.ceil(file.size / 1000) }) };
+    });
+
+  return { copy, save, outcome: outcome?.subject === subject ? outcome : undefined };
+}
+
+interface FooterProps {
+  /** One line that is true of the chosen form. */
+  readonly warning: Sentence;
+  /** Everything that the form contains, to be searched for credentials. */
+  readonly contents: readonly NamedText[];
+  /** Secrets that the contents create in a way that a search can't see. */
+  readonly secrets?: readonly string[] | undefined;
+  readonly needsHost?: boolean;
+  /** What the main button copies, if that is known. `id` is for automation. */
+  readonly code?: { readonly id: string; readonly text: string | undefined };
+  readonly outcome: ReturnType<typeof useDelivery>['outcome'];
+  readonly children: ReactNode;
+}
+
+export function Footer({
+  warning,
+  contents,
+  secrets = [],
+  needsHost,
+  code,
+  outcome,
+  children,
+}: FooterProps) {
+  const { hostname } = new URL(usePage().address.pageUrl);
+  const isLocal = /(^|\.)localhost$|^127\.|^\[::1\]$/.test(hostname);
+
+  const found = useMemo(() => findCredentials(contents), [contents]);
+  const credentials = [
+    ...[...new Set([...found.secrets, ...secrets])].map((name) => `Secret ${name}`),
+    ...found.places.map((name) => name ?? say(credentialTexts.typed())),
+  ];
+
+  const [isAsked, setIsAsked] = useState(false);
+  const text = outcome?.byHand ?? code?.text;
+  const isShown = isAsked || outcome?.byHand !== undefined;
+  const field = useRef<HTMLTextAreaElement>(null);
+  useEffect(() => {
+    if (isShown) field.current?.focus();
+  }, [isShown]);
+
+  return (
+    <footer className={css.footer}>
+      {text !== undefined && (
+        <textarea
+          ref={field}
+          className={css.text}
+          hidden={!isShown}
+          aria-label={say(footerTexts.text())}
+          readOnly
+          rows={2}
+          value={text}
+          onFocus={({ target }) => target.select()}
+          translate="no"
+          data-share-text={code?.id}
+        />
+      )}
+      <div className={css.warning} data-carried>
+        {credentials.length > 0 && (
+          <p className={css.credentials} data-kind="secrets">
+            <b>{`${say(credentialTexts.title())}: `}</b>
+            <span translate="no">{credentials.join(', ')}</span>
+          </p>
+        )}
+        <p>{say(warning)}</p>
+        {needsHost && isLocal && <p role="note">{say(footerTexts.local({ hostname }))}</p>}
+      </div>
+      <span role="status">{outcome?.status ?? ''}</span>
+      {code?.text !== undefined && (
+        <button
+          type="button"
+          className={css.link}
+          aria-expanded={isShown}
+          onClick={() => setIsAsked(!isAsked)}
+        >
+          {say(footerTexts.show())}
+        </button>
+      )}
+      <div className={css.actions}>{children}</div>
+    </footer>
+  );
+}

@@ -1,0 +1,110 @@
+// Share → Image: saves the shared moment as a PNG or SVG.
+import { useState } from 'react';
+import { flushSync } from 'react-dom';
+import type { Run } from '#actions/run.ts';
+import { useTranslation } from '../../i18n/translate.ts';
+import { Button } from '../../design/Button.tsx';
+import { Choice, Fields } from '../../design/Field.tsx';
+import type { Theme } from '../../store/frame/settings.ts';
+import { say } from '../../i18n/say.ts';
+import { encodePicture, type Format } from '../../pictures/image/encode.ts';
+import { lackOf, recordMoment } from './record-picture.ts';
+import { packMoment } from './pack-moment.ts';
+import { ScenePreview } from './ScenePreview.tsx';
+import { usePage, useStory } from '../../store/use-page.ts';
+import { Footer, footerTexts, useDelivery } from './Footer.tsx';
+import { useCarried } from './use-carried.ts';
+import css from './share.module.css';
+
+const noGrowth = { width: 0, height: 0 };
+
+export function ImageTab({ run }: { readonly run: Run }) {
+  const page = usePage();
+  const { t } = useTranslation('panels');
+  const hasStory = useStory((state) => state.openStory !== undefined);
+  const [look, setLook] = useState({ theme: page.settings.state.theme, width: 700 });
+  const [preview, setPreview] = useState<Document>();
+  const [growth, setGrowth] = useState(noGrowth);
+  const [isBusy, setIsBusy] = useState(false);
+  const { save, outcome } = useDelivery();
+  const carried = useCarried(run);
+
+  const change = (changes: Partial<typeof look>) => {
+    setLook({ ...look, ...changes });
+    setPreview(undefined);
+    setGrowth(noGrowth);
+  };
+
+  const record = async (from: Document, format: Format): Promise<File> => {
+    try {
+      setIsBusy(true);
+      // Pause, so that the image shows exactly the moment that is embedded in it.
+      page.story.setAutoAdvances(false);
+      page.session.hold('export');
+
+      const { packed, problem } = await packMoment(page);
+      if (problem !== undefined) throw new Error(problem);
+      // Grow the width first, then the height twice, because each change can alter the layout.
+      for (const side of ['width', 'height', 'height'] as const) {
+        const lack = await lackOf(from, side);
+        flushSync(() => setGrowth((before) => ({ ...before, [side]: before[side] + lack })));
+      }
+
+      return await encodePicture(await recordMoment(from), format, packed);
+    } finally {
+      page.session.release('export');
+      setIsBusy(false);
+    }
+  };
+
+  const { theme, width } = look;
+  const height = !hasStory && width === 700 ? 560 : 700;
+
+  return (
+    <>
+      <div className={css.split}>
+        <ScenePreview
+          key={`${theme} ${width}`}
+          theme={theme}
+          onReady={setPreview}
+          width={width + growth.width}
+          height={height + growth.height}
+        />
+        <div className={css.about} inert={isBusy}>
+          <Fields>
+            <Choice<Theme>
+              label={t('share.theme')}
+              value={theme}
+              options={[
+                ['light', t('share.light')],
+                ['dark', t('share.dark')],
+              ]}
+              onChange={(value) => change({ theme: value })}
+            />
+            <Choice<number>
+              label={t('share.width')}
+              value={width}
+              options={[700, 1200].map((px) => [px, `${px} px`])}
+              onChange={(value) => change({ width: value })}
+            />
+          </Fields>
+          <p>{t('share.pictureAbout')}</p>
+        </div>
+      </div>
+      <Footer {...carried} outcome={outcome}>
+        {isBusy && <progress aria-label={t('share.encoding')} />}
+        {(['svg', 'png'] as const).map((format) => (
+          <Button
+            key={format}
+            kind={format === 'png' ? 'primary' : 'plain'}
+            disabled={preview === undefined || isBusy}
+            onClick={() => preview && save(record(preview, format))}
+            data-save={format}
+          >
+            {format === 'png' ? say(footerTexts.download({ format: 'PNG' })) : 'SVG'}
+          </Button>
+        ))}
+      </Footer>
+    </>
+  );
+}

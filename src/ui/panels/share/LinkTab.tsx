@@ -1,0 +1,72 @@
+// Share → Link: this moment's address, or a file if the run is too large for one.
+import { backupManifestPath } from '#actions/home.ts';
+import { defineText } from '#actions/text.ts';
+import { Button } from '../../design/Button.tsx';
+import { clock } from '../../i18n/format.ts';
+import { say } from '../../i18n/say.ts';
+import { useTranslation } from '../../i18n/translate.ts';
+import { useAnswer } from '../../store/connection/use-answer.ts';
+import { nameOf } from '../../store/files/files-store.ts';
+import { savedCluster } from '../../store/saved/saved-cluster.ts';
+import { usePage } from '../../store/use-page.ts';
+import { exportCluster } from '../clusters/cluster-file.ts';
+import { Footer, useDelivery } from './Footer.tsx';
+import type { Shared } from './pack-moment.ts';
+import { Preview } from './Preview.tsx';
+import { useCarried } from './use-carried.ts';
+import css from './share.module.css';
+
+const copyLink = defineText('share.copyLink', { en: 'Copy the link', ko: '링크 복사' });
+
+export function LinkTab({ run, packed, momentMs, problem }: Shared) {
+  const { pageUrl } = usePage().address;
+  const { t } = useTranslation('panels');
+  const { t: desk } = useTranslation('desk');
+  const { copy, outcome } = useDelivery();
+  const carried = useCarried(run);
+  const link = problem === undefined ? `${pageUrl}#run=${packed}` : undefined;
+
+  const onDisk = Object.keys(useAnswer({ query: 'files' }) ?? {})
+    .filter((path) => path !== backupManifestPath)
+    .map(nameOf);
+  const files = [...new Set([...carried.contents.flatMap(({ name }) => name ?? []), ...onDisk])];
+
+  return (
+    <>
+      <div className={css.split}>
+        {link && (
+          <Preview
+            src={`${pageUrl}?embed=v1&controls=caption#run=${packed}`}
+            width={700}
+            height={560}
+            inert
+          />
+        )}
+        <div className={css.about}>
+          {problem && <p role="alert">{problem}</p>}
+          <p>{link ? t('share.linkAbout', { time: clock(momentMs) }) : desk('carried.instead')}</p>
+          {files.length > 0 && (
+            <details open={files.length < 6} data-kind="files">
+              <summary>{desk('carried.files', { count: files.length })}</summary>
+              <code translate="no">{files.toSorted().join(', ')}</code>
+            </details>
+          )}
+        </div>
+      </div>
+      <Footer {...carried} code={{ id: 'link', text: link }} outcome={outcome} needsHost={!problem}>
+        {link ? (
+          <Button kind="primary" onClick={() => copy(link)} data-copy="link">
+            {say(copyLink())}
+          </Button>
+        ) : (
+          <Button
+            kind="primary"
+            onClick={() => exportCluster(savedCluster({ run, atMs: momentMs }))}
+          >
+            {desk('carried.download')}
+          </Button>
+        )}
+      </Footer>
+    </>
+  );
+}

@@ -1,0 +1,294 @@
+// Share → For a post: a figure's preview beside its stops, and the forms in which it can be taken.
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { defineTexts } from '#actions/text.ts';
+import { compareEnding } from '#scripted/ending.ts';
+import { findScenes } from '#scripted/markup.ts';
+import { frameMs } from '#scripted/script.ts';
+import { describeMistake } from '#scripted/texts.ts';
+import { prefersReducedMotion } from '../../design/media.ts';
+import { say } from '../../i18n/say.ts';
+import { Projector } from '../../pictures/scripted/projector.ts';
+import { StopControls } from '../../pictures/scripted/StopControls.tsx';
+import { useStoreState } from '../../store/store.ts';
+import { usePage } from '../../store/use-page.ts';
+import { describeEntry } from './draft-scene.ts';
+import { DrawingControls } from './DrawingControls.tsx';
+import { FigureEditor, type EditorState, type Figure } from './figure-editor.ts';
+import { figureExamples } from './figure-examples.ts';
+import { FigureFooter } from './FigureFooter.tsx';
+import { FigurePreview } from './FigurePreview.tsx';
+import { FormMenu, isLiveForm, type Form } from './FormMenu.tsx';
+import { LiveForm, openCloseUp } from './LiveForm.tsx';
+import type { Shared } from './pack-moment.ts';
+import { presentationOf } from './presentation.ts';
+import { figureWidths, type Heights } from './Ruler.tsx';
+import { StopList } from './StopList.tsx';
+import { useExport } from './use-export.ts';
+import { useTyping } from './use-typing.ts';
+import css from './post.module.css';
+import share from './share.module.css';
+
+const texts = defineTexts('postTab', {
+  stops: { en: 'Stops', ko: '장면' },
+  script: { en: 'Script', ko: '스크립트' },
+  editScript: { en: 'Edit the script', ko: '스크립트 편집하기' },
+  showStops: { en: 'Back to the stops', ko: '장면으로 돌아가기' },
+  source: { en: 'Start from', ko: '시작점' },
+  own: { en: 'What you did', ko: '내가 한 작업' },
+  from: { en: 'From: {{entry}}', ko: '시작: {{entry}}' },
+  ownScript: { en: 'Your edited script', ko: '내가 고친 스크립트' },
+  examples: { en: 'Examples', ko: '예제' },
+  noInput: {
+    en: 'This is an example. Run a command or break something, and it becomes your own figure here.',
+    ko: '지금은 예제예요. 명령을 실행하거나 장애를 일으키면 그 과정이 다이어그램이 돼요.',
+  },
+  shortened: {
+    en: 'Long pauses were shortened, because a script may simulate only 30 minutes.',
+    ko: '스크립트는 30분까지만 시뮬레이션할 수 있어서 긴 대기 시간을 줄였어요.',
+  },
+  wide: { en: 'Wide', ko: '넓게' },
+  narrow: { en: 'Phone', ko: '휴대폰' },
+  recording: { en: 'Recording the figure…', ko: '다이어그램을 만드는 중…' },
+  length: { en: 'It plays for {{seconds}} seconds.', ko: '{{seconds}}초 동안 재생돼요.' },
+});
+
+/** The script runs again once the typing has paused for this long. */
+const typingMs = 700;
+
+/** A new recording plays. After an edit, the preview stays at the stop that the author chose. */
+function usePreviewProjector(figure: Figure | undefined) {
+  const { recording, footage } = figure ?? {};
+  const projector = useMemo(() => recording && new Projector(recording), [recording]);
+  const chosen = useRef<number>(undefined);
+
+  useLayoutEffect(() => {
+    if (document.activeElement?.closest('[data-stop]') === null) chosen.current = undefined;
+  }, [footage]);
+
+  useLayoutEffect(() => {
+    if (projector === undefined) return undefined;
+
+    if (chosen.current !== undefined) showStop(projector, chosen.current);
+    else if (!prefersReducedMotion()) projector.play();
+    return () => projector.pause();
+  }, [projector]);
+
+  const choose = (index: number) => {
+    chosen.current = index;
+    if (projector) showStop(projector, index);
+  };
+
+  return { projector, choose };
+}
+
+/** `index` also counts the stops that are cut. For one of those, the next is shown. */
+function showStop(projector: Projector, index: number): void {
+  const before = projector.recording.stops.slice(0, index).filter(({ isCut }) => !isCut);
+  projector.goToStop(Math.min(before.length, projector.stops.length - 1), true);
+}
+
+export function PostTab({ shared }: { readonly shared: Shared }) {
+  const page = usePage();
+  const [form, setForm] = useState<Form>();
+  const closeUp = useMemo(() => openCloseUp(page), [page]);
+  const menu = <FormMenu {...{ form }} hasCloseUp={closeUp !== undefined} onChange={setForm} />;
+
+  return form !== undefined && isLiveForm(form) ? (
+    <LiveForm {...{ form, shared, closeUp, menu }} />
+  ) : (
+    <FigureForm form={form ?? 'snippet'} {...{ shared, menu }} />
+  );
+}
+
+type FigureFormProps = Pick<Parameters<typeof FigureFooter>[0], 'form' | 'menu'> & {
+  readonly shared: Shared;
+};
+
+function FigureForm({ shared, form, menu }: FigureFormProps) {
+  const page = usePage();
+  const editor = page.part(FigureEditor);
+  const state = useStoreState(editor, (all) => all);
+  const { markup, figure, mistake, work } = state;
+  useLayoutEffect(() => editor.open(shared), [editor, shared]);
+  useEffect(() => () => editor.close(), [editor]);
+
+  const { projector, choose } = usePreviewProjector(figure);
+  const [element, setElement] = useState<HTMLElement>();
+  const [heights, setHeights] = useState<Heights>();
+  const [width, setWidth] = useState(figureWidths[innerWidth < 600 ? 'narrow' : 'wide']);
+  const [isScriptOpen, setIsScriptOpen] = useState(false);
+  const job = useExport();
+
+  const scene = useMemo(() => findScenes(markup)[0], [markup]);
+  const presentation = presentationOf(page, figure?.scene);
+  const isReady = work === 'none' && mistake === undefined;
+  const studio =
+    isReady && projector && element
+      ? { projector, element, presentation, width, setWidth }
+      : undefined;
+  const seconds = Math.round(((figure?.recording.frames.length ?? 0) * frameMs) / 1000);
+
+  return (
+    <>
+      <div
+        className={css.editor}
+        inert={job.progress !== undefined}
+        data-figure-ready={studio !== undefined}
+      >
+        <fieldset className={css.bar} disabled={work === 'replacing'}>
+          <DrawingControls
+            key={state.source}
+            attributes={scene?.attributes ?? {}}
+            footage={figure?.footage}
+            onChange={(changes) => editor.setAttributes(changes)}
+          />
+          <div className={share.switch}>
+            {(['wide', 'narrow'] as const).map((name) => (
+              <button
+                key={name}
+                type="button"
+                aria-pressed={width === figureWidths[name]}
+                onClick={() => setWidth(figureWidths[name])}
+                data-figure-width={figureWidths[name]}
+              >
+                {say(texts[name]())}
+              </button>
+            ))}
+          </div>
+        </fieldset>
+
+        <div className={css.stage} aria-busy={work !== 'none'}>
+          {projector && (
+            <FigurePreview
+              {...{ projector, presentation, width }}
+              onElement={setElement}
+              onMeasured={form === 'hosted' ? setHeights : undefined}
+            />
+          )}
+          <div className={css.player}>
+            <span role="status">
+              {mistake ? '' : say(isReady ? texts.length({ seconds }) : texts.recording())}
+            </span>
+            {projector && <StopControls projector={projector} />}
+          </div>
+        </div>
+
+        <div className={css.heading}>
+          <h3>{say(isScriptOpen ? texts.script() : texts.stops())}</h3>
+          <SourceMenu editor={editor} {...state} />
+        </div>
+
+        <div className={css.side}>
+          <Remarks {...state} linesBefore={scene?.linesBefore} />
+          {isScriptOpen ? (
+            <ScriptField {...{ editor, markup }} />
+          ) : (
+            <fieldset
+              className={css.stops}
+              disabled={work === 'replacing' || mistake !== undefined}
+            >
+              {figure && projector && (
+                <StopList {...{ editor, figure, projector }} onChoose={choose} />
+              )}
+            </fieldset>
+          )}
+          <button
+            type="button"
+            className={share.link}
+            onClick={() => setIsScriptOpen(!isScriptOpen)}
+            data-edit-script
+          >
+            {say(isScriptOpen ? texts.showStops() : texts.editScript())}
+          </button>
+        </div>
+      </div>
+      <FigureFooter {...{ form, menu, markup, figure, studio, heights, job }} />
+    </>
+  );
+}
+
+function SourceMenu({ editor, source, outline }: EditorState & { readonly editor: FigureEditor }) {
+  return (
+    <select
+      aria-label={say(texts.source())}
+      value={source === 'draft' ? (outline?.first.index ?? '') : source}
+      onChange={({ target: { value } }) =>
+        /^\d+$/.test(value) ? editor.draft(Number(value)) : editor.load(value)
+      }
+      data-figure-from
+      data-figure-example
+    >
+      {outline === undefined && source === 'draft' && <option value="">{say(texts.own())}</option>}
+      {editor.edited.has('script') && <option value="script">{say(texts.ownScript())}</option>}
+      {outline && (
+        <optgroup label={say(texts.own())}>
+          {outline.entries.map((entry) => (
+            <option key={entry.index} value={entry.index}>
+              {say(texts.from({ entry: describeEntry(entry) }))}
+            </option>
+          ))}
+        </optgroup>
+      )}
+      <optgroup label={say(texts.examples())}>
+        {Object.entries(figureExamples).map(([name, title]) => (
+          <option key={name} value={name}>
+            {say(title())}
+          </option>
+        ))}
+      </optgroup>
+    </select>
+  );
+}
+
+function ScriptField({
+  editor,
+  markup,
+}: {
+  readonly editor: FigureEditor;
+  readonly markup: string;
+}) {
+  const typing = useTyping(markup, (text) => editor.setScript(text), typingMs);
+  return (
+    <textarea
+      className={`${share.text} ${css.script}`}
+      aria-label={say(texts.script())}
+      spellCheck={false}
+      autoCapitalize="off"
+      translate="no"
+      data-figure-script
+      {...typing}
+    />
+  );
+}
+
+function Remarks(props: EditorState & { readonly linesBefore: number | undefined }) {
+  const { source, markup, figure, mistake, work, outline, linesBefore = 0 } = props;
+  const isSettled = work === 'none';
+  const problem = mistake ?? (isSettled ? figure?.recording.warnings[0] : undefined);
+  const draft = source === 'draft' && isSettled && !mistake ? outline : undefined;
+  const footage = figure?.footage;
+  const difference = useMemo(
+    () => draft && footage && compareEnding(footage, draft.records),
+    [draft, footage],
+  );
+
+  return (
+    <>
+      {problem && (
+        <p role="alert">
+          <span>{describeMistake(problem, say, linesBefore)}</span>
+          {problem.line > 0 && (
+            <code translate="no">{markup.split('\n')[problem.line + linesBefore - 1]}</code>
+          )}
+        </p>
+      )}
+      {difference && (
+        <p role="alert" data-figure-differs>
+          {say(difference)}
+        </p>
+      )}
+      {draft?.isShortened && <p>{say(texts.shortened())}</p>}
+      {outline === undefined && source in figureExamples && <p>{say(texts.noInput())}</p>}
+    </>
+  );
+}

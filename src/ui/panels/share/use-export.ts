@@ -1,0 +1,115 @@
+// Films the preview for a file or a snippet, with progress and Cancel.
+import { useEffect, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { encodePicture, type Format } from '../../pictures/image/encode.ts';
+import { embedFonts } from '../../pictures/image/fonts.ts';
+import { nextTask } from '../../pictures/image/next-task.ts';
+import { hexColor } from '../../pictures/image/trace.ts';
+import { filmFigure, filmStop } from '../../pictures/scripted/film-figure.ts';
+import type { Projector } from '../../pictures/scripted/projector.ts';
+import type { Standalone } from '../../pictures/scripted/standalone.ts';
+import { Store } from '../../store/store.ts';
+import { usePage } from '../../store/use-page.ts';
+import type { Presentation } from './presentation.ts';
+import { figureWidths } from './Ruler.tsx';
+
+/** A preview that is ready to be filmed. */
+export interface Studio {
+  readonly projector: Projector;
+  readonly element: HTMLElement;
+  readonly presentation: Presentation;
+  readonly width: number;
+  readonly setWidth: (width: number) => void;
+}
+
+/** Makes a callback for one part of an export, between two percentages. It throws after Cancel. */
+type Progress = (from: number, to: number) => (share: number) => void;
+
+/** Films the preview at both widths. */
+export async function filmStandalone(studio: Studio, progress: Progress): Promise<Standalone> {
+  const { projector, element, presentation, width, setWidth } = studio;
+  const filmAt = async (wanted: number, from: number) => {
+    flushSync(() => setWidth(wanted));
+    // The timeline measures itself, which takes a paint, and the frame's height follows with the next.
+    for (let paints = 0; paints < 3; paints++) await new Promise(requestAnimationFrame);
+    await nextTask();
+
+    return filmFigure(element, projector, progress(from, from + 50));
+  };
+
+  try {
+    await element.ownerDocument.fonts.ready;
+
+    const wide = await filmAt(figureWidths.wide, 0);
+    const narrow = await filmAt(figureWidths.narrow, 50);
+    const { stops, recording } = projector;
+    const firstCaption = stops.find(({ caption }) => caption !== '')?.caption;
+
+    return {
+      ...presentation,
+      wide,
+      narrow,
+      stops,
+      language: recording.language,
+      title: presentation.heading ?? firstCaption ?? 'Terrarium',
+      color: hexColor(getComputedStyle(element).color),
+      fontRules: await embedFonts({ frames: [...wide.frames, ...narrow.frames] }),
+    };
+  } finally {
+    setWidth(width);
+  }
+}
+
+export async function filmImage(
+  { projector, element }: Studio,
+  format: Format,
+  progress: Progress,
+): Promise<File> {
+  const tracing = format === 'gif' ? 50 : 100;
+  const moves = format === 'gif' || format === 'animated';
+  await element.ownerDocument.fonts.ready;
+
+  const film = await (moves
+    ? filmFigure(element, projector, progress(0, tracing))
+    : filmStop(element, projector));
+  const packed = projector.linkTo(projector.frame) ?? '';
+  return encodePicture(film, format, packed, progress(tracing, 100));
+}
+
+export type ExportJob = ReturnType<typeof useExport>;
+
+export function useExport() {
+  const page = usePage();
+  const [running, setRunning] = useState<{ abort: AbortController; progress: ExportProgress }>();
+  useEffect(() => () => running?.abort.abort(), [running]);
+
+  /** Rejects with an `AbortError` after Cancel. */
+  const run = async <T>(work: (progress: Progress) => Promise<T>): Promise<T> => {
+    const [abort, progress] = [new AbortController(), new ExportProgress()];
+    setRunning({ abort, progress });
+    page.session.hold('export');
+
+    try {
+      return await work((from, to) => (share) => {
+        abort.signal.throwIfAborted();
+        progress.show(from + share * (to - from));
+      });
+    } finally {
+      page.session.release('export');
+      setRunning(undefined);
+    }
+  };
+
+  return { run, progress: running?.progress, cancel: () => running?.abort.abort() };
+}
+
+/** A store of its own, so that only the bar is drawn again for each percent. */
+export class ExportProgress extends Store<{ readonly percent: number }> {
+  constructor() {
+    super({ percent: 0 });
+  }
+
+  show(percent: number): void {
+    this.setState({ percent: Math.floor(percent) });
+  }
+}
