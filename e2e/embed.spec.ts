@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { TerrariumScene } from '#ui/app/embed/element.ts';
+import { encodeLink } from '#session/links/encode-link.ts';
+import { newRun } from '#session/run/opening.ts';
 import { expect, test } from './page.ts';
 
 // The test counts what is stored.
@@ -81,6 +83,9 @@ test('three scenes in an article play, obey its script, and leave its focus, scr
 
   await test.step('a lesson starts on a tap and stores nothing', async () => {
     await page.locator('#lesson').scrollIntoViewIfNeeded();
+    await expect(frame('lesson').locator('h1')).not.toContainText('브라우저에서 실행되는', {
+      timeout: 60_000,
+    });
     await frame('lesson').getByRole('button', { name: '클러스터 시작' }).click();
     await expect(frame('lesson').locator('[data-lesson-phase="running"]')).toBeVisible({
       timeout: 60_000,
@@ -96,4 +101,26 @@ test('three scenes in an article play, obey its script, and leave its focus, scr
       ),
     ).toBe(0);
   });
+});
+
+test('a shared cluster invites its reader, who gets time controls and one tool at a time on a phone', async ({
+  terrarium,
+  page,
+}) => {
+  const command = { do: 'power', machine: 'w1-k8s', on: false } as const;
+  const run = { ...newRun('default'), inputs: [{ atMs: 61_000, command }] };
+  await page.setViewportSize({ width: 390, height: 720 });
+  await terrarium.open(
+    `?embed=v1&controls=terminal+yaml+time#run=${encodeLink({ run, momentMs: 62_000 })}`,
+  );
+
+  await page.getByRole('button', { name: 'Take over' }).click({ timeout: 60_000 });
+  await page.locator('#terminal-line').fill('kubectl create namespace mine');
+  await page.keyboard.press('Enter');
+  await expect(terrarium.terminal).toContainText('namespace/mine created');
+  await expect(page.locator('[data-play-pause]')).toBeVisible();
+  await expect(page.locator('[data-editor]')).toBeHidden();
+
+  await page.getByRole('button', { name: 'Files', exact: true }).click();
+  await expect(page.locator('[data-editor]')).toBeVisible();
 });

@@ -7,8 +7,6 @@ import { useTranslation } from '../../i18n/translate.ts';
 import { Picture } from '../../pictures/Picture.tsx';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { TabBody } from '../frame/TabBody.tsx';
-import { FileBar } from '../../panels/editor/FileControls.tsx';
 import { Player } from '../../panels/player/Player.tsx';
 import { takeOffer } from '../../store/commands/actions.ts';
 import { openingRun } from '../../store/start/opening.ts';
@@ -20,6 +18,9 @@ import { SceneFoot, SceneFrame } from '../../panels/story/SceneFrame.tsx';
 import { LiveMap } from '../../pictures/map/LiveMap.tsx';
 import { CommandOutput } from './CommandOutput.tsx';
 import { ComponentsFigure, figureTexts } from './ComponentsFigure.tsx';
+import { EmbedTools } from './EmbedTools.tsx';
+import { Invitation } from './Invitation.tsx';
+import { useLessonTitle } from './use-lesson-title.ts';
 import { confineFocusAndScroll } from './confine.ts';
 import { EmbedStore } from './embed-store.ts';
 import { connectToHost } from './host.ts';
@@ -46,6 +47,7 @@ export function EmbedApp({
   const storyTitle = useStory(({ openStory }) => openStory?.story.title);
   const ownTitle = options.isFigure ? figureTexts.title() : disaster?.title;
   const title = ownTitle ?? storyTitle;
+  const lessonTitle = useLessonTitle();
   const hasWords = options.controls.some((name) => name === 'subtitle' || name === 'caption');
   // If the author specifies a picture, it's used at every step.
   const mayHaveCloseUp = hasWords && page.apps.pinnedPicture === undefined;
@@ -63,10 +65,11 @@ export function EmbedApp({
     if (!embed.checkAddress()) return;
     embed.followVisibility();
     // The poster shows the scene's own cluster in its initial state, if the build recorded it.
+    // A link's inputs have made another cluster of it.
     page.errors.catch(
       disaster === undefined
         ? openingRun(page).then(
-            ({ run }) => showFirstScene(page, { ...run, inputs: [] }),
+            ({ run }) => showFirstScene(page, run),
             () => undefined,
           )
         : showDisasterScene(page, disaster.run),
@@ -106,7 +109,9 @@ export function EmbedApp({
   const map = phase !== 'running' && hasNoApplication ? <LiveMap quiet /> : <Picture quiet />;
   return (
     <SceneFrame
-      title={options.heading ?? (title === undefined ? t('embed.poster') : say(title))}
+      title={
+        options.heading ?? lessonTitle ?? (title === undefined ? t('embed.poster') : say(title))
+      }
       link={
         <>
           {hasChoice && <PictureChoice shown={picture} />}
@@ -123,16 +128,7 @@ export function EmbedApp({
       <div className={css.foot} data-hidden={phase !== 'running'}>
         <Foot {...options} hasCloseUp={hasCloseUp} isPoster={phase !== 'running'} />
       </div>
-      {phase === 'running' && tools.length > 0 && (
-        <div className={css.tools}>
-          {tools.map((name) => (
-            <section key={name}>
-              {name === 'yaml' && <FileBar />}
-              <TabBody tab={name === 'yaml' ? 'files' : name} />
-            </section>
-          ))}
-        </div>
-      )}
+      {phase === 'running' && <EmbedTools names={tools} />}
     </SceneFrame>
   );
 }
@@ -150,9 +146,8 @@ function Foot({ controls, isFigure, hasCloseUp, isPoster }: FootProps) {
   const { t } = useTranslation();
   const say = useSay();
   const told = useStory((state) => state.openStory);
-  const hasSubtitle = useStory(
-    (state) => state.openStory !== undefined || state.isComing || state.offered !== undefined,
-  );
+  const isTelling = useStory((state) => state.openStory !== undefined || state.isComing);
+  const hasSubtitle = useStory((state) => state.offered !== undefined) || isTelling;
   const again = (
     <Button
       onClick={() => page.errors.catch(embed.restartScene())}
@@ -166,16 +161,18 @@ function Foot({ controls, isFigure, hasCloseUp, isPoster }: FootProps) {
   if (isFigure && told === undefined) return <ComponentsFigure />;
 
   const { story, yaml, command } = page.address;
-  if (!hasSubtitle && !(isPoster && (story ?? yaml ?? command) !== undefined))
-    return (
-      controls.includes('time') && (
-        <footer className={css.time}>
-          <Player isCompact />
-          {page.address.namesScene && again}
-        </footer>
-      )
-    );
-  if (!controls.includes('subtitle') && !controls.includes('caption')) return null;
+  const hasWords = controls.includes('subtitle') || controls.includes('caption');
+  const hasStory = hasSubtitle || (isPoster && (story ?? yaml ?? command) !== undefined);
+  const time = controls.includes('time') && (
+    <footer className={css.time}>
+      {page.address.hash.startsWith('#run=') && (
+        <Invitation canStep={controls.includes('subtitle') && !hasStory} />
+      )}
+      <Player isCompact />
+      {page.address.namesScene && again}
+    </footer>
+  );
+  if (!hasWords || !hasStory) return time;
 
   const remedy = told?.story.end?.next === undefined ? told?.story.remedy : undefined;
   const atEnd = (
@@ -198,6 +195,7 @@ function Foot({ controls, isFigure, hasCloseUp, isPoster }: FootProps) {
         atEnd={atEnd}
       />
       {!isPoster && <SceneCaption />}
+      {!isPoster && !isTelling && time}
     </SceneFoot>
   );
 }

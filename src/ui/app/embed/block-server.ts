@@ -137,7 +137,8 @@ export class BlockServer {
     let wasInteractive = this.runner.isAtInnerPrompt;
     const run = new BlockRun(() => {
       const { state } = run;
-      if (state.isInteractive && !wasInteractive) post({ type: 'attention' });
+      // Its block has a link to the terminal, so the panel needn't cover the text.
+      if (state.isInteractive && !wasInteractive) post({ type: 'attention', canWait: true });
       wasInteractive ||= state.isInteractive;
       post({ type: 'state', id, state });
     });

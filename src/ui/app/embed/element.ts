@@ -1,5 +1,5 @@
 // The entry point of `embed.js`, the only code that runs in the article. It defines
-// `<terrarium-scene>`, which wraps an iframe (docs/embedding.md), and starts the runnable blocks.
+// `<terrarium-scene>`, which wraps an iframe (docs/embedding-reference.md), and starts the runnable blocks.
 import {
   clusterAttributes,
   findUnknownAttribute,
@@ -45,7 +45,8 @@ styles.replaceSync(`
   :host { display: block; height: clamp(520px, 100svh - 80px, 720px); }
   :host([controls='none']) { height: 520px; }
   :host([lesson]) { height: 760px; }
-  :host([controls*='terminal']), :host([controls*='yaml']) { height: 860px; }
+  :host([controls*='terminal']), :host([controls*='yaml']) { height: 720px; }
+  :host([controls*='subtitle']:is([controls*='terminal'], [controls*='yaml'])) { height: 860px; }
   :host([figure='components']) { height: 600px; }
   :host([figure]:not([figure='components'])) { height: auto; }
   :host([figure]:not([figure='components'])) iframe { height: 480px; max-height: 100%; border: 0; border-radius: 0; }

@@ -9,6 +9,7 @@ import { Store } from '../../store/store.ts';
 import type { Page } from '../../store/page.ts';
 import { messageOf } from '../../store/errors.ts';
 import { runThenTell } from '../../store/activity/run-then-explain.ts';
+import { leaveStory } from '../../store/activity/story-navigation.ts';
 import { checkMoment, findAddressProblem } from './check-address.ts';
 
 export interface EmbedState {
@@ -64,12 +65,22 @@ export class EmbedStore extends Store<EmbedState> {
       await checkMoment(this.page.address);
       await openAddress(this.page, await this.firstRun());
       await this.page.run.waitFor(({ run, isRecorded }) => run !== before && !isRecorded);
+      if (this.isForTyping()) leaveStory(this.page);
       this.setState({ phase: 'running' });
       if (this.page.address.embed?.autoplay === true && !prefersReducedMotion())
         this.setPlaying(true);
     } catch (error) {
       this.setState({ problem: messageOf(error) });
     }
+  }
+
+  /** The story of the author's manifest would hold the clock, with no button to get past it. */
+  private isForTyping(): boolean {
+    const { embed, story, step } = this.page.address;
+    const has = (...names: string[]) =>
+      embed?.controls.some((each) => names.includes(each)) === true;
+    const isUnasked = this.isInStory() && (story ?? step) === undefined;
+    return isUnasked && has('terminal', 'yaml') && !has('subtitle', 'caption');
   }
 
   private async firstRun(): Promise<RunToOpen> {

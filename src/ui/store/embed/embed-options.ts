@@ -2,7 +2,7 @@
 // shows.
 import { sceneAttributes } from '#scripted/syntax.ts';
 
-/** The values of `?controls=` (docs/embedding.md). */
+/** The values of `?controls=` (docs/embedding-reference.md). */
 export const controlNames = ['subtitle', 'caption', 'time', 'terminal', 'yaml'] as const;
 type ControlName = (typeof controlNames)[number];
 

@@ -1,4 +1,4 @@
-// Parses the page's URL. The full page and embeds use the same parameters (docs/embedding.md).
+// Parses the page's URL. The full page and embeds use the same parameters (docs/embedding-reference.md).
 import { parseEmbed, type EmbedOptions } from '../embed/embed-options.ts';
 import { pinnedFolderOf } from './pinned.ts';
 

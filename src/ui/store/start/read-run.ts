@@ -44,7 +44,9 @@ export async function readRun(
   if (page.address.view === undefined) page.apps.showPicture(view);
 
   const untilMs = momentMs ?? run.inputs.at(-1)?.atMs ?? 0;
-  if (isFirst) page.errors.catch(previewLink(page, run, untilMs));
+  // In a post, the cluster that the run began with would pass for the author's.
+  if (isFirst && page.address.embed === undefined)
+    page.errors.catch(previewLink(page, run, untilMs));
 
   const link = { hash: `#run=${packed}`, release, hasDigest: landmark.digest !== undefined };
   return {

@@ -45,7 +45,7 @@ export type FromFrame =
   | { readonly type: 'ready' }
   | { readonly type: 'failed'; readonly message: string }
   /** The terminal needs the reader's attention. */
-  | { readonly type: 'attention' }
+  | { readonly type: 'attention'; readonly canWait?: true }
   | { readonly type: 'story'; readonly isOpen: boolean }
   | { readonly type: 'state'; readonly id: number; readonly state: BlockState }
   | { readonly type: 'question'; readonly id: number; readonly question: Question }

@@ -27,6 +27,7 @@ export class Panel {
   private loadTimer: number | undefined;
   /** Undefined until the first block runs. */
   private isOpen: boolean | undefined;
+  private hasRoom = false;
   private hasStory = false;
   private hasBlocks = true;
   private readonly title = element('b');
@@ -82,11 +83,14 @@ export class Panel {
     this.render();
   }
 
-  reveal(beside: Element): void {
-    const room =
-      document.documentElement.clientWidth - beside.getBoundingClientRect().right - marginsPx;
+  /** `blocks` are all of the page's, because one of them may be narrow or hidden. */
+  reveal(blocks: readonly Element[]): void {
+    const column = blocks.flatMap((block) => [block, block.previousElementSibling ?? block]);
+    const right = Math.max(0, ...column.map((each) => each.getBoundingClientRect().right));
+    const room = document.documentElement.clientWidth - right - marginsPx;
     this.root.style.setProperty('--room', `${room}px`);
-    this.isOpen ??= room >= minRoomPx;
+    this.hasRoom = room >= minRoomPx;
+    this.isOpen ??= this.hasRoom;
     this.load();
     this.render();
   }
@@ -128,8 +132,9 @@ export class Panel {
     } else if (message.type === 'story') {
       this.hasStory = message.isOpen;
       this.render();
-    } else if (message.type === 'attention') this.setOpen(true);
-    else this.options.onMessage(message);
+    } else if (message.type === 'attention') {
+      if (this.hasRoom || !message.canWait) this.setOpen(true);
+    } else this.options.onMessage(message);
   }
 
   private render(): void {

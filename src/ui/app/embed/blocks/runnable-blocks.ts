@@ -77,7 +77,7 @@ export class RunnableBlocks implements BlockActions {
   }
 
   async run(view: BlockView): Promise<void> {
-    this.panel.reveal(view.wrapper);
+    this.revealPanel();
 
     const earlier = this.above(view).filter(
       ({ runId, isPassedOver, isBusy, wrapper }) =>
@@ -104,6 +104,10 @@ export class RunnableBlocks implements BlockActions {
 
   openTerminal(): void {
     this.panel.setOpen(true);
+  }
+
+  private revealPanel(): void {
+    this.panel.reveal(this.views.map(({ wrapper }) => wrapper));
   }
 
   /** Unless the author has chosen a cluster, it suits the page that is open when it starts. */
@@ -166,7 +170,7 @@ export class RunnableBlocks implements BlockActions {
     for (const { wrapper, host } of this.views)
       for (const each of [wrapper, host]) this.resizes.observe(each);
     this.updateAppearance();
-    if (this.options.startsAtOnce && this.views[0]) this.panel.reveal(this.views[0].wrapper);
+    if (this.options.startsAtOnce && this.views[0]) this.revealPanel();
   }
 
   private updateAppearance(): void {

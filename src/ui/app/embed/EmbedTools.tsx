@@ -1,0 +1,41 @@
+// A live cluster's terminal and editor: side by side, or one at a time in a narrow frame.
+import { useState } from 'react';
+import { defineTexts } from '#actions/text.ts';
+import { Button } from '../../design/Button.tsx';
+import { useSay } from '../../i18n/say.ts';
+import { FileBar } from '../../panels/editor/FileControls.tsx';
+import { TabBody } from '../frame/TabBody.tsx';
+import css from './embed.module.css';
+
+const texts = defineTexts('embedTool', {
+  terminal: { en: 'Terminal', ko: '터미널' },
+  yaml: { en: 'Files', ko: '파일' },
+});
+
+export function EmbedTools({ names }: { readonly names: readonly (keyof typeof texts)[] }) {
+  const say = useSay();
+  const [front, setFront] = useState(names[0]);
+  if (names.length === 0) return null;
+
+  return (
+    <>
+      {names.length > 1 && (
+        <div className={css.toolChoice}>
+          {names.map((name) => (
+            <Button key={name} aria-pressed={name === front} onClick={() => setFront(name)}>
+              {say(texts[name]())}
+            </Button>
+          ))}
+        </div>
+      )}
+      <div className={css.tools}>
+        {names.map((name) => (
+          <section key={name} data-front={name === front}>
+            {name === 'yaml' && <FileBar />}
+            <TabBody tab={name === 'yaml' ? 'files' : name} />
+          </section>
+        ))}
+      </div>
+    </>
+  );
+}
