@@ -30,8 +30,9 @@ export function disksOf(catalog: Catalog): readonly Disk[] {
         refOf('PersistentVolumeClaim', claimRef?.namespace ?? '', claimRef?.name ?? ''),
       ) ?? volume;
 
-    return node === undefined
-      ? []
-      : [{ ref, id, kind, name, node, size: capacity?.['storage'] ?? '' }];
+    if (node === undefined) return [];
+
+    const disk: Disk = { ref, id, kind, name, node, size: capacity?.['storage'] ?? '' };
+    return nodeOfVolume(volume.object) === undefined ? { ...disk, isAttached: true } : disk;
   });
 }

@@ -51,6 +51,8 @@ export interface Chip extends Drawn {
 export interface Disk extends Drawn {
   readonly node: string;
   readonly size: string;
+  /** Its data is elsewhere, as with a cloud's zonal disk. */
+  readonly isAttached?: true;
 }
 
 /** The NetworkPolicies that apply to a workload, drawn as a border around its card. */

@@ -13,10 +13,11 @@ import { quote, type Fact, type Layer } from '../layer.ts';
 
 const texts = defineTexts('map.storage', {
   title: { en: 'Storage', ko: '스토리지' },
-  legend: { en: 'Data on this node', ko: '이 노드에 있는 데이터' },
+  legend: { en: 'Volumes', ko: '볼륨' },
   missing: { en: '{{kind}} {{name}} is missing', ko: '{{kind}} {{name}} 없음' },
   claim: { en: '{{name}}, {{size}}', ko: '{{name}}, {{size}}' },
   claimOn: { en: '{{name}}, {{size}}, on {{node}}', ko: '{{name}}, {{size}}, {{node}}에 있음' },
+  attached: { en: '{{name}}, {{size}}, attached', ko: '{{name}}, {{size}}, 연결됨' },
   unbound: { en: '{{name}} is {{phase}}', ko: '{{name}}: {{phase}}' },
   emptyDir: { en: 'emptyDir, ends with the pod', ko: 'emptyDir, 파드와 함께 삭제' },
   nothing: { en: 'no volumes', ko: '볼륨 없음' },
@@ -74,9 +75,9 @@ export const storage: Layer = {
     );
     const disks = disksOf(app.catalog)
       .filter((disk) => disk.node === node)
-      .map(({ ref, name, size }): Fact =>
+      .map(({ ref, name, size, isAttached }): Fact =>
         used.has(ref)
-          ? { text: texts.claim({ name, size }) }
+          ? { text: texts[isAttached ? 'attached' : 'claim']({ name, size }) }
           : { text: texts.unused({ name, size }), tone: 'warn' },
       );
     const folders = app.infrastructure.folders

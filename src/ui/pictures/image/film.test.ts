@@ -13,3 +13,11 @@ test('a text that first appeared on another box is still drawn in front of its b
   const lastFrame = svg.replace(/<g [^>]*visibility="hidden">.*?<\/g>/g, '');
   expect(lastFrame.match(/<\w+\/>/g)).toEqual(['<plain/>', '<leader/>']);
 });
+
+test('characters that XML forbids are left out, and emoji stay', () => {
+  const title = 'a\uffffb\ufffec\ud800d\u0001🙂';
+  const frames = [{ shapes: [], durationMs: 80 }];
+  expect(animatedSvg({ title, width: 1, height: 1, background: '#fff', frames })).toContain(
+    'a b c d 🙂',
+  );
+});

@@ -103,12 +103,14 @@ function traceText(
 ): string {
   const range = node.ownerDocument.createRange();
   const lines: { left: number; right: number; middle: number; text: string }[] = [];
+  let isCut = false;
   for (const { 0: letter, index } of node.data.matchAll(/./gsu)) {
     range.setStart(node, index);
     range.setEnd(node, index + letter.length);
 
     const { left, right, top, height, width } = range.getBoundingClientRect();
     const middle = top + height / 2;
+    isCut ||= right > clip.right + 1;
     if (width === 0 || right > clip.right + 1 || middle > clip.bottom) continue;
 
     const line = lines.at(-1);
@@ -118,6 +120,10 @@ function traceText(
       Object.assign(line, { right: isSpace ? line.right : right, text: line.text + letter });
     else if (!isSpace) lines.push({ left, right, middle, text: letter });
   }
+
+  // The browser's own ellipsis isn't in the text. Without one, a name would look misspelled.
+  const last = lines.at(-1);
+  if (isCut && last && style.textOverflow === 'ellipsis') last.text = last.text.replace(/.$/u, '…');
 
   const size = parseFloat(style.fontSize) * zoom;
   const weight = ` font-weight="${style.fontWeight}"`;

@@ -1,5 +1,6 @@
 // The background motion. Each dot is a traced message or call that the worker has sampled. The
 // browser animates them, so React doesn't render for them.
+import { defineText } from '#actions/text.ts';
 import { useEffect, useRef } from 'react';
 import type { Sentence } from '#actions/text.ts';
 import type { Call } from '#scene/causes/call.ts';
@@ -28,6 +29,8 @@ import { endsOf, markOf, routeBetween, routeOfCall } from './routes.ts';
 import { failures } from './texts.ts';
 import { lostShare } from './Tokens.tsx';
 import css from './map.module.css';
+
+const blocked = defineText('map.blockedByPolicy', { en: 'Policy', ko: '정책' });
 
 /**
  * Dots arrive this far apart (`calmFrameMs`), and each lasts a whole number of these beats. The main
@@ -186,8 +189,10 @@ class DotPainter {
     element.dataset['failure'] = failure.kind;
     element.textContent = '×';
     // The map shows a dead machine and an empty Service, but a policy only has this mark.
+    // On a phone, the whole sentence would cover the row's pods.
+    const label = this.layer.clientWidth < 520 ? blocked() : describe(failure);
     if (failure.kind === 'dropped')
-      element.appendChild(document.createElement('b')).textContent = this.say(describe(failure));
+      element.appendChild(document.createElement('b')).textContent = this.say(label);
     element.dataset['side'] = x > this.layer.clientWidth / 2 ? 'left' : 'right';
     Object.assign(element.style, { left: `${x}px`, top: `${y}px` });
     this.play(

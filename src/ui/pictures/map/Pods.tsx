@@ -32,7 +32,7 @@ interface PodProps extends Rect, Pick<PodMark, 'form' | 'name' | 'status' | 'tim
 /** Of a short name and the sign, the name matters more. The pod's look has its state too. */
 export function fitsSign({ form, name, w }: PodMark): boolean {
   const padding = form === 'card' ? 28 : 22;
-  return w >= (form === 'plain' ? 14 : Math.min(measure(name, true) + padding, 76));
+  return w >= (form === 'plain' ? 14 : Math.min(measure(name, true) + padding, 96));
 }
 
 export const Pod = memo(function Pod(props: PodProps) {

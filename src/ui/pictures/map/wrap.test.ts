@@ -22,6 +22,7 @@ it.each([
   ['docker.io/nginx', 'docker.io/', ['docker.io/', 'nginx']],
   ['CrashLoopBackOff', 'CrashLoopB', ['CrashLoop', 'BackOff']],
   ['pods 10.244.2.0/24', '10.244.2.0/', ['pods ', '10.244.2.0/', '24']],
+  ['node 192.168.1.101', 'node 192.', ['node ', '192.168.', '1.101']],
   ['nginx:1.27.3', 'nginx:1.27.', ['nginx:', '1.27.3']],
   ['aaaaa', 'aa', ['aa', 'aa', 'a']],
   ['ab', '', ['a', 'b']],

@@ -30,8 +30,8 @@ export function measure(text: string, isBold = false): number {
   return Math.ceil(width * (isBold ? 1.05 : 1));
 }
 
-/** Where a word may break, best first. An address, a tag or a label's value is read as one piece. */
-const breaks = [/(?<=[/:=])/, /(?<=[.-])|(?<=[a-z])(?=[A-Z])/];
+/** Where a word may break, best first. An address, a tag or a label's value is read as one piece, and an address that can't be breaks in the middle. */
+const breaks = [/(?<=[/:=])/, /(?<=^\d+\.\d+\.)(?=\d+\.\d)/, /(?<=[.-])|(?<=[a-z])(?=[A-Z])/];
 
 /** A word stays whole if it can. Otherwise it breaks between its parts, or else anywhere. */
 function piecesOf(word: string, fits: (text: string) => boolean, level = 0): readonly string[] {
