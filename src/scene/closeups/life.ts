@@ -18,6 +18,8 @@ export interface LifeSpan {
   /** Undefined while it runs. A backoff ends at a known time, which may be in the future. */
   readonly toMs: number | undefined;
   readonly exit: { readonly exitCode: number; readonly reason: string } | undefined;
+  /** When the kubelet asked it to stop, in order to restart it. */
+  readonly sigtermMs?: number;
 }
 
 export interface LifeContainer extends ContainerInterior {
@@ -60,6 +62,14 @@ const beforeEndMs = 15_000;
 function untilPowerOff(span: LifeSpan, powerOffs: readonly TraceEvent[]): LifeSpan {
   const off = powerOffs.find(({ atMs }) => atMs > span.fromMs && atMs < (span.toMs ?? Infinity));
   return span.kind === 'run' && off !== undefined ? { ...span, toMs: off.atMs } : span;
+}
+
+function withSigterm(span: LifeSpan, sigterms: readonly { readonly atMs: number }[]): LifeSpan {
+  // Most programs exit at once, which leaves nothing to draw.
+  const sigterm = sigterms.find(
+    ({ atMs }) => atMs > span.fromMs && atMs + 1000 < (span.toMs ?? Infinity),
+  );
+  return span.kind === 'run' && sigterm ? { ...span, sigtermMs: sigterm.atMs } : span;
 }
 
 function spansOf(events: readonly TraceEvent[], container: string): readonly LifeSpan[] {
@@ -135,9 +145,20 @@ export function lifeModel(snapshot: Snapshot, subject: LifeSubject): LifeModel |
     .records('process')
     .filter(({ state, machine }) => state === 'frozen' && machine === pod.spec?.nodeName);
   const powerOffs = snapshot.events(`power/${pod.spec?.nodeName}`);
+  const termination = terminationOf(snapshot, subject.pod, pod);
+  const sigterms = ofType(snapshot.events(`signals/${uid}`), 'containerd.stopping').filter(
+    ({ atMs, data }) => data.signal === 'SIGTERM' && atMs < (termination?.sinceMs ?? Infinity),
+  );
   const containers = interior.containers.map((container) => ({
     ...container,
-    spans: spansOf(events, container.name).map((span) => untilPowerOff(span, powerOffs)),
+    spans: spansOf(events, container.name)
+      .map((span) => untilPowerOff(span, powerOffs))
+      .map((span) =>
+        withSigterm(
+          span,
+          sigterms.filter(({ data }) => data.name === container.name),
+        ),
+      ),
     hangs: frozen.some((process) => process.name === `${container.name}/${name}`),
     errorLine: findRelevantLine(app.observed.factsOf(uid, container.name)?.lastLines ?? []),
     probes: [
@@ -147,7 +168,6 @@ export function lifeModel(snapshot: Snapshot, subject: LifeSubject): LifeModel |
         .map(({ atMs, data }) => ({ atMs, probe: data.probe, success: true, output: '' })),
     ],
   }));
-  const termination = terminationOf(snapshot, subject.pod, pod);
   const nowMs = snapshot.atMs;
   const spans = containers.flatMap((container) => container.spans);
   const bornMs = Math.min(nowMs, ...spans.map((span) => span.fromMs));

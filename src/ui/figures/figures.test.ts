@@ -277,7 +277,11 @@ test('a program that hangs is restarted only with a probe', () => {
 test('a liveness probe restarts its container after the third failure', () => {
   const reader = new Reader('life');
   const [container] = reader.presses('hang').containers;
-  expect(container?.probes.filter(({ success }) => !success)).toHaveLength(3);
+  expect(
+    container?.probes.filter(({ probe, success }) => probe === 'liveness' && !success),
+  ).toHaveLength(3);
+  expect(container?.checks.map(({ kind }) => kind)).toContain('readiness');
+  expect(container?.spans[0]?.sigtermMs, 'the wait for SIGKILL is drawn').toBeDefined();
   expect(container?.restarts).toBe(1);
 });
 

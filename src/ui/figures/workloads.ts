@@ -32,10 +32,10 @@ const texts = defineTexts('figure', {
   startPod: { en: 'Start a pod', ko: '파드 시작' },
   wrongImage: { en: 'With a bad image', ko: '잘못된 이미지로' },
   lifeHint: {
-    en: 'Make the app hang, with and without the probe.',
-    ko: '프로브가 있을 때와 없을 때 각각 앱을 멈춰 보세요.',
+    en: 'Make the app hang, with and without the liveness probe.',
+    ko: 'liveness 프로브가 있을 때와 없을 때 각각 앱을 멈춰 보세요.',
   },
-  probe: { en: 'Liveness probe', ko: '활성 프로브' },
+  probe: { en: 'Liveness probe', ko: 'liveness 프로브' },
   hang: { en: 'Make it hang', ko: '멈추게 하기' },
   deletePod: { en: 'Delete the pod', ko: '파드 삭제' },
   serviceHint: {
@@ -112,7 +112,7 @@ export const life: Figure<'life'> = {
     const livenessProbe = { httpGet: { path: '/', port: 80 }, periodSeconds: 5 };
     const container: Container = {
       ...nginx,
-      resources: { limits: { memory: '64Mi' } },
+      readinessProbe: { ...livenessProbe, periodSeconds: 3 },
       lifecycle: { preStop: { sleep: { seconds: 5 } } },
       ...(values.probe === 1 ? { livenessProbe } : {}),
     };

@@ -20,6 +20,8 @@ const texts = defineTexts('life', {
   runs: { en: 'running', ko: '실행 중' },
   ran: { en: 'ran', ko: '실행' },
   waits: { en: 'back-off: {{seconds}} s', ko: '{{seconds}}초 대기' },
+  stopping: { en: 'grace period', ko: '종료 유예 기간' },
+  stoppingShort: { en: 'grace', ko: '유예' },
   lastEnd: {
     en: '{{name}} last exited with code {{exitCode}}: {{reason}}',
     ko: '{{name}}의 마지막 종료: 코드 {{exitCode}}, {{reason}}',
@@ -80,12 +82,24 @@ function ContainerRows({
           <Span
             key={at}
             fromMs={span.fromMs}
-            toMs={span.toMs ?? nowMs}
+            toMs={span.sigtermMs ?? span.toMs ?? nowMs}
             tone={span.kind === 'run' ? 'pod' : 'planned'}
             labels={spanTexts(span).map(say)}
-            isLast={at === spans.length - 1}
+            isLast={at === spans.length - 1 && span.sigtermMs === undefined}
           />
         ))}
+        {spans.map(
+          ({ sigtermMs, toMs = nowMs }, at) =>
+            sigtermMs !== undefined && (
+              <Span
+                key={at}
+                fromMs={sigtermMs}
+                toMs={toMs}
+                tone="planned"
+                labels={[texts.stopping(), texts.stoppingShort()].map(say)}
+              />
+            ),
+        )}
         {spans.map(
           ({ exit, toMs = 0 }, at) =>
             exit !== undefined && exit.exitCode !== 0 && <Beat key={at} atMs={toMs} tone="bad" />,
