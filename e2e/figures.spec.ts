@@ -196,29 +196,40 @@ test('a frame whose sandbox is too strict says what to add @long', async ({ page
   }
 });
 
-test('the article has every figure, in both languages @long', async ({ terrarium }) => {
-  for (const file of ['article.html', 'article-ko.html']) {
-    await terrarium.open(file);
-    await expect(terrarium.page.locator('meta[property="og:title"]')).toHaveAttribute(
-      'content',
-      await terrarium.page.title(),
-    );
+for (const suffix of ['', '-ko'])
+  test(`article${suffix}.html and its live examples draw every close-up @long`, async ({
+    terrarium,
+  }) => {
+    test.slow();
 
-    const headings = await terrarium.page
-      .locator('h2')
-      .evaluateAll((all) => all.map(({ id, textContent }) => [`#${id}`, textContent]));
-    const contents = await terrarium.page
-      .locator('.contents a')
-      .evaluateAll((all) => all.map((link) => [link.getAttribute('href'), link.textContent]));
-    expect(contents).toEqual(headings);
+    const names = new Set<string | null>();
+    for (const file of [`article${suffix}.html`, `examples${suffix}.html`]) {
+      await terrarium.open(file);
+      await expect(terrarium.page.locator('meta[property="og:title"]')).toHaveAttribute(
+        'content',
+        await terrarium.page.title(),
+      );
 
-    const scenes = terrarium.page.locator('terrarium-scene[figure]');
-    const names = await scenes.evaluateAll((all) => all.map((each) => each.getAttribute('figure')));
-    expect(new Set(names)).toEqual(new Set(['components', ...figureNames]));
-    await expect((await frameOf(scenes.first())).locator('[data-edge]').first()).toBeAttached();
-    await terrarium.expectAccessible();
-  }
-});
+      const headings = await terrarium.page
+        .locator('h2')
+        .evaluateAll((all) => all.map(({ id, textContent }) => [`#${id}`, textContent]));
+      const contents = await terrarium.page
+        .locator('.contents a')
+        .evaluateAll((all) => all.map((link) => [link.getAttribute('href'), link.textContent]));
+      expect(contents).toEqual(headings);
+
+      await terrarium.expectAccessible();
+
+      for (const scene of await terrarium.page.locator('terrarium-scene[figure]').all()) {
+        names.add(await scene.getAttribute('figure'));
+        await expect(
+          (await frameOf(scene)).locator('[data-closeup], [data-edge]').first(),
+        ).toBeAttached();
+      }
+    }
+
+    expect(names).toEqual(new Set(['components', ...figureNames]));
+  });
 
 test('a figure that gains rows doesn’t move the text below it @long', async ({ terrarium }) => {
   await terrarium.open('article.html');

@@ -318,20 +318,57 @@ test('a countdown starts under the pod that is stopping', () => {
   }
 });
 
-test.each(['article.html', 'article-ko.html'])('the timelines of %s show what they say', (file) => {
-  const [rollout, masters] = findScenes(readFileSync(`public/${file}`, 'utf8')).map(
-    ({ markup }) => {
-      const { timeline, warnings } = play(markup);
-      expect(warnings).toEqual([]);
-      return timeline;
-    },
-  );
-  const failsBetween = (model: typeof rollout, from: number, to: number) =>
-    model?.requests[0]?.buckets.some(
-      ({ fromMs, toMs, failed }) => failed > 0 && toMs > from * 1000 && fromMs < to * 1000,
+test.each(['examples.html', 'examples-ko.html'])(
+  'the timelines of %s show what they say',
+  (file) => {
+    const [rollout, masters] = findScenes(readFileSync(`public/${file}`, 'utf8')).map(
+      ({ markup }) => {
+        const { timeline, warnings } = play(markup);
+        expect(warnings).toEqual([]);
+        return timeline;
+      },
     );
+    const failsBetween = (model: typeof rollout, from: number, to: number) =>
+      model?.requests[0]?.buckets.some(
+        ({ fromMs, toMs, failed }) => failed > 0 && toMs > from * 1000 && fromMs < to * 1000,
+      );
 
-  expect(rollout?.groups.map(({ id }) => id)).toEqual(['Deployment/default/web']);
-  expect([failsBetween(rollout, 78, 86), failsBetween(rollout, 94, 106)]).toEqual([true, false]);
-  expect([failsBetween(masters, 75, 148), failsBetween(masters, 210, 220)]).toEqual([false, true]);
+    expect(rollout?.groups.map(({ id }) => id)).toEqual(['Deployment/default/web']);
+    expect([failsBetween(rollout, 78, 86), failsBetween(rollout, 94, 106)]).toEqual([true, false]);
+    expect([failsBetween(masters, 75, 148), failsBetween(masters, 210, 220)]).toEqual([
+      false,
+      true,
+    ]);
+  },
+);
+
+const articleIn = (file: string) => findScenes(readFileSync(`public/${file}`, 'utf8'));
+
+test('the Korean article has the same figures', () => {
+  const withoutWords = (each: FoundScene) => {
+    const { steps, run } = parseScript(each, 'en');
+    return [
+      run,
+      steps.map((step) => ({ ...step, say: '', captions: Object.keys(step.captions ?? {}) })),
+    ];
+  };
+
+  expect(articleIn('article-ko.html').map(withoutWords)).toEqual(
+    articleIn('article.html').map(withoutWords),
+  );
 });
+
+test.each(articleIn('article.html').map(({ attributes, markup }) => [attributes['title'], markup]))(
+  'the figure "%s" of the article plays, and loses no request in its last step',
+  (_, markup = '') => {
+    const { warnings, frames } = play(markup);
+    const table = new Map<string, SceneRecord>();
+    for (const { diff } of frames) applyDiff(table, diff);
+
+    const seconds = [...table.values()].flatMap((each) =>
+      each.table === 'traffic' ? each.seconds : [],
+    );
+    expect(warnings).toEqual([]);
+    expect(seconds.filter(({ failed }) => failed > 0)).toEqual([]);
+  },
+);
