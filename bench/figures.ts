@@ -5,6 +5,33 @@ import { withPage } from './browser.ts';
 
 const gzippedKilobytes = (bytes: Buffer): number => gzipSync(bytes).length / 1000;
 
+const ready = '[data-figure-ready="true"]';
+
+/** Share's answers to an author who has powered a master off. They include Playwright's own delays. */
+export const measureShare = (): Promise<Record<string, number>> =>
+  withPage(async (browser, url) => {
+    const page = await browser.newPage({ locale: 'en-US' });
+    page.setDefaultTimeout(300_000);
+    await page.goto(url);
+    await page.waitForSelector('[data-run="live"]');
+    await page.click('[data-power="m1-k8s"]');
+    await page.waitForTimeout(8000);
+
+    const time = async (button: string, result: string) => {
+      const startMs = performance.now();
+      await page.dispatchEvent(button, button.includes('-tab') ? 'mousedown' : 'click');
+      await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, result);
+      return performance.now() - startMs;
+    };
+
+    return {
+      shareOpenMs: await time('[data-share]', '[data-share-tab]'),
+      shareLinkMs: await time('[data-share-tab="link"]', '[data-copy="link"]'),
+      shareDraftMs: await time('[data-share-tab="post"]', ready),
+      shareCutMs: await time('[data-stop="1/start"] input', `${ready} [data-cut="true"]`),
+    };
+  });
+
 /** The example `worker-down` plays for about 20 seconds. */
 export const measureFigures = (): Promise<Record<string, number>> =>
   withPage(async (browser, url) => {
@@ -12,13 +39,13 @@ export const measureFigures = (): Promise<Record<string, number>> =>
     page.setDefaultTimeout(300_000);
     await page.goto(`${url}?preset=default`);
     await page.click('[data-share]');
-    await page.getByRole('tab', { name: 'Figure' }).click();
-    await page.waitForSelector('[data-save="gif"]');
+    await page.waitForSelector(ready);
     await page.selectOption('[data-figure-example]', 'worker-down');
-    await page.waitForSelector('[data-save="gif"]', { state: 'detached' });
+    await page.waitForSelector(ready);
 
     const save = async (format: string) => {
-      // The HTML file is saved during the click.
+      await page.selectOption('[data-figure-form]', format);
+
       const saved = page.waitForEvent('download');
       await page.click(`[data-save="${format}"]`);
 
@@ -28,12 +55,6 @@ export const measureFigures = (): Promise<Record<string, number>> =>
     };
 
     const [gif, svg] = [await save('gif'), await save('animated')];
-    await page.click('[data-make-snippet]');
-
-    const startMs = performance.now();
-    await page.waitForSelector('[data-save="html"]');
-
-    const htmlMs = performance.now() - startMs;
     const html = await save('html');
     const reader = await browser.newPage();
     await reader.setContent(String(html.bytes));
@@ -46,7 +67,7 @@ export const measureFigures = (): Promise<Record<string, number>> =>
       figureSvgKilobytes: gzippedKilobytes(svg.bytes),
       figureHtmlKilobytes: gzippedKilobytes(html.bytes),
       figureHtmlWorkers: reader.workers().length,
-      figureHtmlExportMs: htmlMs,
+      figureHtmlExportMs: html.ms,
       figureExportMs: Math.max(gif.ms, svg.ms),
       figureScriptKilobytes: gzippedKilobytes(script),
       figureTenPostersKilobytes: gzippedKilobytes(script) + 10 * gzippedKilobytes(svg.bytes),

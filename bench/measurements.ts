@@ -19,7 +19,7 @@ import { measureAfterReading, measureSpareFrames } from './after-reading.ts';
 import { measureReload } from './reload.ts';
 import { measureRollout } from './rollout.ts';
 import { measureEmbedStart, measureIdleDownload, measureSlowStart, measureStart } from './start.ts';
-import { measureFigures } from './figures.ts';
+import { measureFigures, measureShare } from './figures.ts';
 import { measureTutorial } from './tutorial.ts';
 import { measureUndoInPage } from './undo-in-page.ts';
 import { measureMap } from './map.ts';
@@ -332,6 +332,12 @@ export const measurements: readonly Measurement[] = [
       'figureTenPostersKilobytes',
     ],
     measure: measureFigures,
+  },
+  {
+    name: 'share',
+    what: 'from a click until Share is open, has its link, has its draft, and shows a cut',
+    figures: ['shareOpenMs', 'shareLinkMs', 'shareDraftMs', 'shareCutMs'],
+    measure: measureShare,
   },
   {
     name: 'slow-start',

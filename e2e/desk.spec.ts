@@ -297,7 +297,7 @@ test('a chart and an overlay are dropped, edited, applied and drawn, and a reloa
 
   await page.reload();
   await expectAll();
-  await terrarium.share();
+  await terrarium.share('link');
 
   const link = await page.locator('[data-share-text="link"]').inputValue();
   await page.goto('about:blank');
@@ -354,10 +354,9 @@ test('the page fetches only an address that was typed and allowed, and a link ca
   await expect(page.getByText(terrarium.t('desk:fetch.standsIn')).first()).toBeVisible();
   await expect(terrarium.output('stdout').last()).toContainText('registry.k8s.io/metrics-server');
 
-  await terrarium.share();
-  await expect(page.locator('[data-carried]')).toContainText(
-    /1 Secret.*fetched.*examples\/a\.yaml, s\.sh/,
-  );
+  await terrarium.share('link');
+  await expect(page.locator('[data-kind="secrets"]')).toContainText('Secret fetched');
+  await expect(page.locator('[data-kind="files"]')).toContainText('examples/a.yaml, s.sh');
 
   const link = await page.locator('[data-share-text="link"]').inputValue();
   await page.goto('about:blank');

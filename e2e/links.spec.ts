@@ -27,11 +27,11 @@ test('a shared link opens the same run at the same moment', async ({
   });
   await page.waitForTimeout(200);
   await terrarium.press('page:time.pause');
-  await terrarium.share();
+  await terrarium.share('link');
 
   const link = await page.locator('[data-share-text="link"]').inputValue();
   expect(link.startsWith(`${baseURL}/#run=`)).toBe(true);
-  await page.getByRole('tab', { name: terrarium.t('panels:share.embed') }).click();
+  await terrarium.postAs('iframe');
   await expect(page.locator('[data-share-text="embed"]')).toHaveValue(
     /<iframe src="[^"]*\?embed=v1#run=/,
   );
@@ -156,10 +156,10 @@ test('a link opens its step even with punctuation stuck to it, and one that diff
   await terrarium.open('?preset=single&story=apply&step=3');
   await terrarium.up(['minikube']);
   await expect(subtitle).toHaveAttribute('data-at', '3');
-  await terrarium.share();
+  await terrarium.share('link');
 
   const link = await page.locator('[data-share-text="link"]').inputValue();
-  await page.getByRole('tab', { name: terrarium.t('panels:share.embed') }).click();
+  await terrarium.postAs('iframe');
   await expect(page.locator('[data-share-text="embed"]')).toHaveValue(
     new RegExp(`/v${release}/\\?embed=v1#run=`),
   );
@@ -247,7 +247,7 @@ test('Share waits for a cluster that is still loading @long', async ({ terrarium
     encodeLink({ run: newRun('ha'), momentMs: 600_000 }),
   );
   await expect(page.locator('[data-progress]')).toBeVisible();
-  await terrarium.share();
+  await terrarium.share('link');
 
   const link = await page.locator('[data-share-text="link"]').inputValue();
   const { run, momentMs = 0 } = decodeLink(link.split('#run=')[1] ?? '').value ?? {};

@@ -146,9 +146,24 @@ export class Terrarium {
     for (const name of items) await this.page.getByRole('menuitem', { name }).first().click();
   }
   /** Opens Share, which a phone has in its menu. */
-  async share(): Promise<void> {
+  async share(tab?: 'post' | 'link' | 'picture'): Promise<void> {
     if (this.phone) await this.menu(this.t('header.share'));
     else await this.page.locator('[data-share]').click();
+    if (tab !== undefined) await this.page.locator(`[data-share-tab="${tab}"]`).click();
+  }
+  /** In Share, chooses the form for a post. */
+  async postAs(form: string): Promise<void> {
+    await this.page.locator('[data-share-tab="post"]').click();
+    await this.page.locator('[data-figure-form]').selectOption(form);
+  }
+  /** In Share, replaces the figure's script. */
+  async writeScript(markup: string): Promise<void> {
+    await this.page.locator('[data-edit-script]').click();
+
+    const field = this.page.locator('[data-figure-script]');
+    await expect(field).toHaveValue(/terrarium-scene/, { timeout: 60_000 });
+    await field.fill(markup);
+    await field.blur();
   }
   /** An object in Apps, by `Kind/namespace/name`. */
   object(ref: string): Locator {

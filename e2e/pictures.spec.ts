@@ -11,13 +11,11 @@ test('a moment is saved as PNG, and reopens from it', ({ terrarium }) =>
 test("a story's step is saved in both formats, and reopens from each @long", ({ terrarium }) =>
   saveAndReopen(terrarium, ['png', 'svg']));
 
-async function openFigureTab(terrarium: Terrarium): Promise<void> {
-  await terrarium.share();
-  await terrarium.page.getByRole('tab', { name: terrarium.t('panels:share.figure') }).click();
-}
+/** The button is enabled once the script has been recorded. */
+async function saveFigure(terrarium: Terrarium, format: string): Promise<Buffer> {
+  const { page } = terrarium;
+  await terrarium.postAs(format);
 
-/** The buttons appear once the script in the editor has been recorded. */
-async function saveFigure({ page }: Terrarium, format: string): Promise<Buffer> {
   const [download] = await Promise.all([
     page.waitForEvent('download', { timeout: 180_000 }),
     page.locator(`[data-save="${format}"]`).click({ timeout: 90_000 }),
@@ -64,8 +62,8 @@ test('the first Apply becomes a GIF that ends on its result', async ({ terrarium
   await terrarium.open('');
   await page.locator('[data-choice="apply"]').click();
   await expect(terrarium.pods('ready', 'hello')).toHaveCount(3, { timeout: 60_000 });
-  await openFigureTab(terrarium);
-  await page.locator('[data-figure-width]').selectOption('360', { timeout: 120_000 });
+  await terrarium.share();
+  await page.locator('[data-figure-width="360"]').click({ timeout: 120_000 });
 
   const gif = await saveFigure(terrarium, 'gif');
   const png = await saveFigure(terrarium, 'png');
@@ -91,11 +89,8 @@ test('a Korean scene of Apps is exported in Korean from the English page, with o
   terrarium,
 }) => {
   await terrarium.open('?preset=default');
-  await openFigureTab(terrarium);
-
-  const script = terrarium.page.locator('[data-figure-script]');
-  await expect(script).toHaveValue(/terrarium-scene/, { timeout: 60_000 });
-  await script.fill(
+  await terrarium.share();
+  await terrarium.writeScript(
     '<terrarium-scene lang="ko" view="apps" preset="shop" show="web"></terrarium-scene>',
   );
 
@@ -132,7 +127,7 @@ test('a figure is saved as the moving map, and the same every time @long', async
 }) => {
   test.slow();
   await terrarium.open('?preset=default');
-  await openFigureTab(terrarium);
+  await terrarium.share();
 
   const first = String(await saveFigure(terrarium, 'animated'));
   const second = String(await saveFigure(terrarium, 'animated'));

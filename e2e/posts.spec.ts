@@ -1,4 +1,4 @@
-// Takes what Share → Figure copies, builds a post from it with a site generator, and reads that post.
+// Takes what Share copies, builds a post from it with a site generator, and reads that post.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
@@ -11,43 +11,57 @@ const captions = [
   `So do </script><img src=x> "double", 'single', \`\`\`backticks\`\`\` &amp; 한글.`,
 ];
 const script = `<terrarium-scene show="workers" heading="It's {{ up }}"><script type="text/steps">
+- run: kubectl create secret generic unseen --from-literal=key=hunter2
+  hide: true
 - say: '${captions[0]}'
 - power-off: w2-k8s
   say: ${JSON.stringify(captions[1]).replace('</', '<\\/')}
 </script></terrarium-scene>`;
 
-/** The snippet, the file with its short iframe, and the code for a hosted scene. */
+/** Presses a button, and returns what it has copied. */
+async function copyWith({ page }: Terrarium, name = 'Copy for my post'): Promise<string> {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.evaluate(() => navigator.clipboard.writeText(''));
+  await page.getByRole('button', { name }).click({ timeout: 120_000 });
+  await expect(page.getByText('Copied.')).toBeVisible({ timeout: 180_000 });
+  return page.evaluate(() => navigator.clipboard.readText());
+}
+
+/** The snippet, the file with its short iframe, and the code for a hosted figure. */
 async function copyFromShare(terrarium: Terrarium) {
   const { page } = terrarium;
-  const copy = async (name: string | RegExp) => {
-    await page.evaluate(() => navigator.clipboard.writeText(''));
-    await page.getByRole('button', { name }).click();
-
-    const read = () => page.evaluate(() => navigator.clipboard.readText());
-    await expect.poll(read).not.toBe('');
-    return read();
-  };
-
-  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  const warning = page.locator('[data-carried]');
   await terrarium.open('?preset=default');
   await terrarium.share();
-  await page.getByRole('tab', { name: 'Figure' }).click();
-  await expect(page.locator('[data-figure-script]')).toHaveValue(/terrarium-scene/);
-  await page.locator('[data-figure-script]').fill(script);
-  await page.locator('[data-make-snippet]').click({ timeout: 120_000 });
+  await terrarium.writeScript(script);
 
-  const saved = page.waitForEvent('download', { timeout: 120_000 });
+  const snippet = await copyWith(terrarium);
+  expect(snippet).not.toContain('hunter2');
+  await expect(warning).not.toContainText('Secret');
+  await terrarium.postAs('animated');
+  await expect(warning).toContainText('Secret unseen');
+
+  await terrarium.postAs('html');
+
+  const saved = page.waitForEvent('download');
   await page.locator('[data-save="html"]').click();
+
+  const file = readFileSync(await (await saved).path(), 'utf8');
+  const short = await copyWith(terrarium, 'Copy its iframe');
+  await terrarium.postAs('hosted');
   await expect(page.getByRole('note')).toContainText("127.0.0.1, so your readers can't load it");
 
-  return {
-    fileName: (await saved).suggestedFilename(),
-    file: readFileSync(await (await saved).path(), 'utf8'),
-    snippet: await copy(/^Copy the snippet \(\d+ kB\)/),
-    short: await copy('Copy the short iframe'),
-    hosted: await copy('Copy embed code'),
-    hostedMdx: await copy('Copy for MDX'),
-  };
+  const hosted = await copyWith(terrarium);
+  await terrarium.postAs('mdx');
+
+  const hostedMdx = await copyWith(terrarium);
+  return { fileName: (await saved).suggestedFilename(), file, snippet, short, hosted, hostedMdx };
+}
+
+function skipWithout(generator: string): void {
+  const isMissing =
+    generator !== 'MDX' && spawnSync('which', [generator.toLowerCase()]).status !== 0;
+  test.skip(isMissing && !process.env['CI'], `${generator} isn't installed`);
 }
 
 /** Exporting is slow, so the generators share one figure. */
@@ -74,8 +88,7 @@ for (const [name, build] of Object.entries(generators))
     context,
     baseURL,
   }, info) => {
-    const isMissing = name !== 'MDX' && spawnSync('which', [name.toLowerCase()]).status !== 0;
-    test.skip(isMissing && !process.env['CI'], `${name} isn't installed`);
+    skipWithout(name);
 
     copied ??= await copyFromShare(terrarium);
 
@@ -145,4 +158,90 @@ for (const [name, build] of Object.entries(generators))
       await scene.locator('[data-next]').click({ timeout: 120_000 });
       await expect(scene.locator('[data-sentence]:visible')).toHaveText(captions[1] ?? '');
     });
+  });
+
+// CI has no Hugo.
+for (const name of ['MDX', 'Hugo'] as const)
+  test(`a draft is edited without its script, and has the same stops in ${name} and hosted${name === 'MDX' ? '' : ' @long'}`, async ({
+    terrarium,
+    page,
+  }, info) => {
+    test.slow();
+    skipWithout(name);
+
+    const stop = (key: string) => page.locator(`[data-stop="1/${key}"]`);
+    const preview = page.frameLocator('[role="dialog"] iframe').locator('[data-figure]');
+    const recorded = () => page.locator('[data-figure-ready="true"]').waitFor({ timeout: 120_000 });
+    const wanted = [
+      'Off it goes.',
+      expect.stringContaining('Pending'),
+      'web has 1 of 1 pod Ready.',
+    ];
+
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await terrarium.open('?preset=default');
+    await terrarium.up();
+    await terrarium.type('kubectl run web --image=nginx');
+    await expect(terrarium.pods('ready', 'default/web')).toHaveCount(1, { timeout: 60_000 });
+    await terrarium.press('page:time.pause');
+    await terrarium.share();
+    await recorded();
+
+    await test.step('a caption and a cut need no recording', async () => {
+      await stop('start').getByRole('textbox').fill('Off it goes.');
+      await expect(preview.locator('[data-sentence]:visible')).toHaveText('Off it goes.');
+      await stop('starting').getByRole('checkbox').uncheck();
+      expect(await page.locator('[data-figure-ready]').getAttribute('data-figure-ready')).toBe(
+        'true',
+      );
+      await expect(page.locator('[data-make-snippet]')).toBeInViewport({ ratio: 1 });
+      await terrarium.expectAccessible();
+    });
+
+    await test.step('they outlast a new part, and closing the dialog', async () => {
+      await page.locator('[data-figure-parts]').click();
+      await page.locator('[data-part="kube-proxy"]').click();
+      await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+      await terrarium.share();
+      await recorded();
+      await expect(preview.locator('[data-component="w1-k8s/kube-proxy"]')).toBeVisible();
+      await expect(stop('starting')).toHaveAttribute('data-cut', 'true');
+    });
+
+    const snippet = await copyWith(terrarium);
+    await terrarium.postAs('hosted');
+
+    const hosted = await copyWith(terrarium);
+
+    await test.step('a mistake keeps the preview and the text', async () => {
+      const wrong = script.replace('hide:', 'hdie:');
+      await terrarium.writeScript(wrong);
+      await expect(page.getByRole('dialog').getByRole('alert')).toContainText(
+        /^Line 3: .*hdie: true$/,
+      );
+      await expect(page.locator('[data-figure-script]')).toHaveValue(wrong);
+      await expect(preview).toBeVisible();
+    });
+
+    writeFileSync(
+      info.outputPath('post.html'),
+      (await generators[name](snippet, info.outputPath('site'))) + hosted,
+    );
+    await page.goto(pathToFileURL(info.outputPath('post.html')).href);
+
+    for (const [frame, caption, place] of [
+      ['iframe[srcdoc]', '#caption', '#place'],
+      ['terrarium-scene iframe', '[data-sentence]:visible', '[data-place]'],
+    ] as const) {
+      const figure = page.frameLocator(frame);
+      await page.locator(frame).scrollIntoViewIfNeeded();
+
+      for (const [at, text] of wanted.entries()) {
+        if (at > 0) await figure.getByRole('button', { name: 'Next step' }).click();
+        await expect(figure.locator(place)).toHaveText(new RegExp(`^${at + 1} .* 3$`), {
+          timeout: 120_000,
+        });
+        expect(await figure.locator(caption).textContent()).toEqual(text);
+      }
+    }
   });

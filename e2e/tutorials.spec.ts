@@ -384,7 +384,7 @@ test("a figure's snippet from Share brings the user's manifest into a post", asy
   await terrarium.goOn();
   await terrarium.object('Deployment/mine/greeter').getByText('greeter', { exact: true }).click();
   await terrarium.share();
-  await page.getByRole('tab', { name: terrarium.t('panels:share.embed') }).click();
+  await terrarium.postAs('close-up');
   await openPost(await page.locator('[data-share-text="figure"]').inputValue());
 
   const scene = page.locator('terrarium-scene');

@@ -88,14 +88,14 @@ test('Share saves the timeline as a picture, and drafts a figure of it', async (
   await terrarium.share();
 
   const preview = page.frameLocator('[role="dialog"] iframe');
-  await page.getByRole('tab', { name: 'Picture' }).click();
+  await page.getByRole('tab', { name: 'Image' }).click();
   await expect(preview.locator('[data-lane^="pod/hello"]')).toHaveCount(3);
 
   const saved = page.waitForEvent('download');
   await page.locator('[data-save="svg"]').click();
   expect(readFileSync(await (await saved).path(), 'utf8')).toContain('Pods of hello');
 
-  await page.getByRole('tab', { name: 'Figure' }).click();
+  await page.getByRole('tab', { name: 'For a post' }).click();
   await expect(preview.locator('[data-figure] [data-lane^="pod/hello"]')).toHaveCount(3, {
     timeout: 180_000,
   });

@@ -373,10 +373,10 @@ test('8 power off a worker, download the GIF, and open the shared link', async (
   test.slow();
   await visit.apply(undefined, '3/3 Ready');
   await visit.powerOff('worker');
-  await terrarium.share();
+  await terrarium.share('link');
 
   const link = await page.locator('[data-share-text="link"]').inputValue();
-  await page.getByRole('tab', { name: 'Figure' }).click();
+  await terrarium.postAs('gif');
 
   const downloading = page.waitForEvent('download', { timeout: 600_000 });
   await page.locator('[data-save="gif"]').click();

@@ -108,6 +108,7 @@ export function DrawingControls({ attributes, footage, onChange }: DrawingProps)
           ...fixedParts[view],
         ]}
         named={wordsOf(isTimeline ? lanes : show)}
+        brings={isTimeline ? () => [] : partsBroughtBy}
         onChange={chooseParts}
       />
       {view === 'machines' && (
@@ -131,7 +132,15 @@ export function DrawingControls({ attributes, footage, onChange }: DrawingProps)
   );
 }
 
+/** The other parts that the map draws for this one. */
+function partsBroughtBy(name: string): readonly string[] {
+  if (name === 'control-plane') return ['masters', 'etcd', 'api-server'];
+  if (['etcd', 'api-server', 'scheduler', 'controller-manager'].includes(name)) return ['masters'];
+  return name === 'masters' || name === 'workers' ? [] : ['workers'];
+}
+
 interface PartsProps {
+  readonly brings: typeof partsBroughtBy;
   readonly known: readonly string[];
   /** None means all of them. */
   readonly named: readonly string[];
@@ -139,8 +148,10 @@ interface PartsProps {
 }
 
 /** The page's `Menu` would lie outside the dialog, which doesn't let it scroll. */
-function PartsMenu({ known, named, onChange }: PartsProps) {
+function PartsMenu({ known, named, brings, onChange }: PartsProps) {
   const chosen = named.length === 0 ? known : named;
+  const isImplied = (name: string) =>
+    !named.includes(name) && chosen.some((other) => brings(other).includes(name));
   const names = named.map(labelOf).join(', ') || say(texts.all());
 
   return (
@@ -160,7 +171,8 @@ function PartsMenu({ known, named, onChange }: PartsProps) {
           <DropdownMenu.CheckboxItem
             key={name}
             className={menu.item}
-            checked={chosen.includes(name)}
+            checked={chosen.includes(name) || isImplied(name)}
+            disabled={isImplied(name)}
             onCheckedChange={(isOn) =>
               onChange(isOn ? [...chosen, name] : chosen.filter((each) => each !== name))
             }

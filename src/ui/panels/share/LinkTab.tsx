@@ -2,24 +2,27 @@
 import { backupManifestPath } from '#actions/home.ts';
 import { defineText } from '#actions/text.ts';
 import { Button } from '../../design/Button.tsx';
+import { Part } from '../../design/Part.tsx';
 import { clock } from '../../i18n/format.ts';
 import { say } from '../../i18n/say.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { useAnswer } from '../../store/connection/use-answer.ts';
 import { nameOf } from '../../store/files/files-store.ts';
 import { savedCluster } from '../../store/saved/saved-cluster.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage, useStory } from '../../store/use-page.ts';
 import { exportCluster } from '../clusters/cluster-file.ts';
 import { Footer, useDelivery } from './Footer.tsx';
 import type { Shared } from './pack-moment.ts';
-import { Preview } from './Preview.tsx';
+import { ScenePreview } from './ScenePreview.tsx';
 import { useCarried } from './use-carried.ts';
 import css from './share.module.css';
 
 const copyLink = defineText('share.copyLink', { en: 'Copy the link', ko: '링크 복사' });
 
 export function LinkTab({ run, packed, momentMs, problem }: Shared) {
-  const { pageUrl } = usePage().address;
+  const page = usePage();
+  const { pageUrl } = page.address;
+  const hasStory = useStory((state) => state.openStory !== undefined);
   const { t } = useTranslation('panels');
   const { t: desk } = useTranslation('desk');
   const { copy, outcome } = useDelivery();
@@ -34,14 +37,13 @@ export function LinkTab({ run, packed, momentMs, problem }: Shared) {
   return (
     <>
       <div className={css.split}>
-        {link && (
-          <Preview
-            src={`${pageUrl}?embed=v1&controls=caption#run=${packed}`}
+        <Part name="preview">
+          <ScenePreview
             width={700}
-            height={560}
-            inert
+            height={hasStory ? 700 : 560}
+            theme={page.settings.state.theme}
           />
-        )}
+        </Part>
         <div className={css.about}>
           {problem && <p role="alert">{problem}</p>}
           <p>{link ? t('share.linkAbout', { time: clock(momentMs) }) : desk('carried.instead')}</p>

@@ -17,7 +17,7 @@ interface ScenePreviewProps {
   readonly height: number;
   readonly theme: Theme;
   /** Called with the frame's document, once it has the page's styles. */
-  readonly onReady: (preview: Document) => void;
+  readonly onReady?: (preview: Document) => void;
   /** What to draw instead of the page's scene. */
   readonly children?: ReactNode;
 }
@@ -30,7 +30,7 @@ export function ScenePreview({ width, height, theme, onReady, children }: SceneP
     Object.assign(blank.documentElement.dataset, { theme, embed: '' });
     await copyStyles(blank);
     setPreview(blank);
-    onReady(blank);
+    onReady?.(blank);
   }
 
   const page = usePage();
