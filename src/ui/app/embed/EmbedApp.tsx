@@ -165,14 +165,16 @@ function Foot({ controls, isFigure, hasCloseUp, isPoster }: FootProps) {
   const hasStory = hasSubtitle || (isPoster && (story ?? yaml ?? command) !== undefined);
   const time = controls.includes('time') && (
     <footer className={css.time}>
-      {page.address.hash.startsWith('#run=') && (
-        <Invitation canStep={controls.includes('subtitle') && !hasStory} />
+      {page.address.hash.startsWith('#run=') && !hasStory && (
+        <Invitation canStep={controls.includes('subtitle')} />
       )}
       <Player isCompact />
       {page.address.namesScene && again}
     </footer>
   );
-  if (!hasWords || !hasStory) return time;
+  // The terminal's Explain link opens a story, which needs its words whatever the author chose.
+  const hasTools = controls.includes('terminal') || controls.includes('yaml');
+  if (hasWords ? !hasStory : !hasTools || isPoster || !isTelling) return time;
 
   const remedy = told?.story.end?.next === undefined ? told?.story.remedy : undefined;
   const atEnd = (
@@ -195,7 +197,7 @@ function Foot({ controls, isFigure, hasCloseUp, isPoster }: FootProps) {
         atEnd={atEnd}
       />
       {!isPoster && <SceneCaption />}
-      {!isPoster && !isTelling && time}
+      {hasTools && !isPoster && !(hasWords && isTelling) && time}
     </SceneFoot>
   );
 }
