@@ -188,6 +188,7 @@ class DotPainter {
     const element = this.add(css.failure, `${title}: ${this.say(describe(failure))}`);
     element.dataset['failure'] = failure.kind;
     element.textContent = '×';
+
     // The map shows a dead machine and an empty Service, but a policy only has this mark.
     // On a phone, the whole sentence would cover the row's pods.
     const label = this.layer.clientWidth < 520 ? blocked() : describe(failure);

@@ -112,7 +112,7 @@ function serversIn(
 
   // The API server's own edge leaves through the gap between the two, and so may kubectl's.
   const gap = isAlone ? 44 : 1.5 * inset;
-  const places = spread(api.x, right(api), programs.length, gap, Infinity);
+  const places = spread(api.x, right(api), isAlone ? 2 : programs.length, gap, Infinity);
   const loops = programs.map((program, index) => {
     const { x = 0, w = 0 } = places[index] ?? {};
     return tileIn(box, program, { x, y: loopsY, w, h: heights.loops });
