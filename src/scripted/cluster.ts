@@ -162,6 +162,7 @@ export class Cluster {
   findFatalProbe({ uid }: PodRecord): string | undefined {
     const events = (this.local.query({ query: 'objects', kinds: ['Event'] }) ??
       []) as readonly Event[];
+
     return events
       .filter(({ involvedObject, reason }) => reason === 'Killing' && involvedObject.uid === uid)
       .flatMap(({ message = '' }) => /failed (\w+) probe/.exec(message)?.[1] ?? [])

@@ -322,6 +322,25 @@ test.each<[string, number, readonly Command[]]>([
       typed('kubectl exec deploy/web -- rm /usr/share/nginx/html/index.html'),
     ],
   ],
+  [
+    'init',
+    0,
+    [
+      bare('app', {
+        initContainers: [{ name: 'migrate', image: 'busybox', command: ['sleep', '8'] }],
+      }),
+    ],
+  ],
+  [
+    'rollback',
+    2,
+    [
+      'create deploy web --image=nginx:1.26',
+      'set image deploy/web nginx=nginx:1.27',
+      'rollout undo deploy/web',
+      'delete pod -l app=web',
+    ].map((each) => typed(`kubectl ${each}`)),
+  ],
   ['stateful-set', 1, saveAndApply(workload('StatefulSet', 'db'))],
   [
     'blue-green',

@@ -15,6 +15,7 @@ function editSteps(markup: string, change: (steps: YAMLMap[], document: Document
     items.filter((step) => step.get('hide') !== true),
     document,
   );
+
   return markup.replace(scene.writtenSteps, () => `\n${inertYaml(document)}`);
 }
 
@@ -93,15 +94,19 @@ export function editAttributes(markup: string, changes: Attributes): string {
 
 /** Other parts or another start can change a segment's key, but not what we say about it. */
 function identify({ frames }: Footage, script: Script) {
-  return shownSteps(script).map(({ atMs }, index) => {
+  return shownSteps(script).map(({ atMs, action, input }, index) => {
     const all = frames.flatMap(({ step, segment }) => (step === index + 1 && segment) || []);
     const segments = [...new Map(all.map((each) => [each.key, each])).values()];
     const when = atMs === undefined ? `step ${index}` : Math.ceil(atMs / 100);
+    const { line = '', machine = '' } = { ...action, ...input } as {
+      line?: string;
+      machine?: string;
+    };
     const nameOf = ({ key, text }: Segment) => (key === 'before' || key === 'start' ? key : text);
 
     return segments.map((segment, at) => {
       const earlier = segments.slice(0, at).filter((each) => nameOf(each) === nameOf(segment));
-      return { ...segment, id: `${when} ${earlier.length} ${nameOf(segment)}` };
+      return { ...segment, id: `${when} ${machine} ${line} ${earlier.length} ${nameOf(segment)}` };
     });
   });
 }

@@ -1,5 +1,5 @@
 // Captions about one pod, where a count of ready pods would miss the point: its probes, its
-// restarts, and its turn in a StatefulSet.
+// restarts, its init containers, and its turn in a StatefulSet.
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { LifeContainer } from '#scene/closeups/life.ts';
 import { shortMachine, shortPod } from '#scene/history/names.ts';
@@ -28,6 +28,14 @@ const texts = defineTexts('figurePod', {
     en: '{{name}} is Ready after {{restarts, restart|restarts}}.',
     ko: '{{name, 이}} {{restarts}}번 재시작한 뒤 Ready 상태가 됐어요.',
   },
+  initializing: {
+    en: '{{name}} is at init container {{number}} of {{all}}. Its app has to wait.',
+    ko: '{{name, 이}} 초기화 컨테이너 {{all}}개 중 {{number}}번째 단계에 있어요. 앱은 아직 시작하지 않아요.',
+  },
+  initialized: {
+    en: '{{name}} is initialized, so its app starts.',
+    ko: '{{name}}의 초기화가 끝나서 앱이 시작돼요.',
+  },
   pending: {
     en: 'The StatefulSet has created {{name}}, which has no node yet.',
     ko: '스테이트풀셋이 {{name, 을}} 만들었어요. 아직 노드는 정해지지 않았어요.',
@@ -40,6 +48,8 @@ const texts = defineTexts('figurePod', {
 export interface Detail {
   readonly name: string;
   readonly sentence?: Sentence;
+  /** The pod whose row must be open to show it. */
+  readonly pod?: PodRecord;
 }
 
 /** A new pod often fails a probe or two while it starts. */
@@ -84,6 +94,7 @@ export class PodDetails {
     return (
       this.ofRestart(pods) ??
       this.ofReadiness(changed) ??
+      (situation === 'starting' ? ofInit(changed) : undefined) ??
       (turnovers.has(situation) ? ofStatefulSet(changed) : undefined)
     );
   }
@@ -99,7 +110,10 @@ export class PodDetails {
 
     const { uid, restarts, mark } = pod;
     if (this.restart?.pod.uid !== uid || this.restart.pod.restarts !== restarts)
-      this.restart = { pod, detail: { name: 'restarted', sentence: this.explainRestart(pod) } };
+      this.restart = {
+        pod,
+        detail: { name: 'restarted', pod, sentence: this.explainRestart(pod) },
+      };
 
     return mark === 'ready' && this.restart.pod.mark !== 'ready'
       ? { name: 'recovered', sentence: texts.recovered({ name: shortPod(pod.name), restarts }) }
@@ -124,17 +138,36 @@ export class PodDetails {
 
   private ofReadiness(changed: readonly PodRecord[]): Detail | undefined {
     const wasReady = ({ uid }: PodRecord) => this.before.get(uid)?.mark === 'ready';
-    const pod = changed.find(({ uid, mark }) => mark === 'running' && uid === (this.unready?.uid ?? uid));
+    const pod = changed.find(
+      ({ uid, mark }) => mark === 'running' && uid === (this.unready?.uid ?? uid),
+    );
     if (pod === undefined) return undefined;
 
     const isFailing = (container: LifeContainer) =>
-      hasFailed(container, 'readiness', { toMs: this.cluster.sceneMs }, wasReady(pod) ? 1 : lastingFailures);
+      hasFailed(
+        container,
+        'readiness',
+        { toMs: this.cluster.sceneMs },
+        wasReady(pod) ? 1 : lastingFailures,
+      );
     // Looking inside a pod is slow, so an answer stands until its record changes.
     if (pod !== this.unready && !this.cluster.containersOf(pod).some(isFailing)) return undefined;
 
     this.unready = pod;
-    return { name: 'unready', sentence: texts.unready({ name: shortPod(pod.name) }) };
+    return { name: 'unready', pod, sentence: texts.unready({ name: shortPod(pod.name) }) };
   }
+}
+
+function ofInit(changed: readonly PodRecord[]): Detail | undefined {
+  const pod = changed.find(({ mark }) => mark !== 'ready');
+  if (pod?.status === 'PodInitializing')
+    return { name: 'initialized', sentence: texts.initialized({ name: shortPod(pod.name) }) };
+
+  const [, done, all] = /^Init:(\d+)\/(\d+)$/.exec(pod?.status ?? '') ?? [];
+  if (pod === undefined || all === undefined) return undefined;
+
+  const words = { name: shortPod(pod.name), number: Number(done) + 1, all };
+  return { name: 'initializing', pod, sentence: texts.initializing(words) };
 }
 
 /** A StatefulSet's pods take turns, and their names are the point. */

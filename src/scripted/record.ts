@@ -288,6 +288,10 @@ class Recorder {
 
     const names = step.show.map(({ name }) => name);
     const withText = segments.describe(names, (sentence) => this.say(sentence));
+    // Once the result is there, the time that the author spent looking at it is no news.
+    const result = segments.general.situation.isPassing
+      ? undefined
+      : frames.find(({ segment }) => segment === segments.segment);
 
     for (const [at, frame] of frames.entries()) {
       const { segment, command } = frame;
@@ -298,6 +302,7 @@ class Recorder {
       frames[at] = {
         ...frame,
         segment: withText(segment),
+        laterMs: (segment === result?.segment ? result : frame).laterMs,
         command: command && isEarly ? { ...command, output: '' } : command,
       };
 
@@ -642,7 +647,10 @@ class Recorder {
     if (segment === undefined) this.updateCaption(this.captionOf(step));
 
     const records = cluster.records();
-    // A draft opens only the rows that its author had open.
+    const { pod } = this.segments?.current.situation ?? {};
+    const captionedRow = pod && findPart(`${pod.namespace}/${pod.name}`, records)?.row;
+    if (captionedRow !== undefined) this.openRows.add(captionedRow);
+    // Otherwise, a draft opens only the rows that its author had open.
     if (!this.schedule)
       for (const row of troubledRows(records, cluster.sceneMs)) this.openRows.add(row);
 

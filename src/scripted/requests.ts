@@ -22,6 +22,10 @@ const texts = defineTexts('figureRequest', {
     en: 'The request reaches {{name}} on {{node}}.',
     ko: '요청이 {{node}}의 {{name}}에 도착해요.',
   },
+  relayed: {
+    en: 'The request reaches {{name}}, which calls {{names, and}}.',
+    ko: '요청이 {{name, 을}} 거쳐 {{names, and}}에 도착해요.',
+  },
   spread: { en: 'Requests reach {{names, and}}.', ko: '요청이 {{names, and}}에 도착해요.' },
   some: {
     en: '{{failed}} of {{all}} connections failed.',
@@ -59,6 +63,8 @@ const findMachine = (records: Records, nameOrAddress: string | undefined) =>
 const calleeOf = ({ address: { host } }: Call, records: Records) =>
   findMachine(records, host) ? undefined : podsIn(records).find(({ ip }) => ip === host);
 
+const isFrom = ({ from }: Call, pod: string): boolean => from.process.split(/[/#:]/).includes(pod);
+
 const isNodePort = (port: number): boolean => port >= 30_000 && port <= 32_767;
 
 /** Who makes the call, and to what. */
@@ -69,7 +75,7 @@ export function describeRequest(call: Call, records: Records): Sentence {
       ? texts.atNode({ node: shortMachine(entry), port: String(port) })
       : texts.fromOutside();
 
-  const pod = podsIn(records).find(({ name }) => from.process.split(/[/#:]/).includes(name));
+  const pod = podsIn(records).find(({ name }) => isFrom(call, name));
   const caller = pod ? shortPod(pod.name) : shortMachine(from.machine);
   return service === undefined
     ? texts.toAddress({ caller, name: shortPod(calleeOf(call, records)?.name ?? address.host) })
@@ -103,7 +109,10 @@ export function describeArrival(calls: readonly Call[], records: Records): Sente
   const [pod] = pods;
   if (pod === undefined) return undefined;
 
-  return pods.length === 1
-    ? texts.reached({ name: shortPod(pod.name), node: shortMachine(pod.node) })
-    : texts.spread({ names: shortList(pods.map(({ name }) => shortPod(name))) });
+  const [name = '', ...others] = pods.map((each) => shortPod(each.name));
+  if (others.length === 0) return texts.reached({ name, node: shortMachine(pod.node) });
+
+  return calls.slice(1).every((call) => isFrom(call, pod.name))
+    ? texts.relayed({ name, names: shortList(others) })
+    : texts.spread({ names: shortList([name, ...others]) });
 }

@@ -4,7 +4,7 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import { sameData } from '#scene/history/diff.ts';
 import type { SceneRecord } from '#scene/history/records.ts';
 import type { Call } from '#scene/causes/call.ts';
-import type { Story } from '#scene/story/story.ts';
+import type { Story, StoryStep } from '#scene/story/story.ts';
 import { rankRecords } from '#scene/view/subject.ts';
 import { serviceOfTarget } from '#wire/address.ts';
 import type { Motion } from '#session/protocol.ts';
@@ -16,11 +16,20 @@ import {
   describeOpening,
   findRefusal,
   findSituation,
+  revisionOf,
   type Situation,
 } from '#scene/map/situations.ts';
 
 const texts = defineTexts('figureSegment', {
   exec: { en: 'The command runs inside a container.', ko: '컨테이너 안에서 명령을 실행해요.' },
+  restoring: {
+    en: 'The earlier version starts again, while the current pods keep running.',
+    ko: '현재 파드가 실행되는 동안 이전 버전이 다시 시작돼요.',
+  },
+  restored: {
+    en: 'The pods run the earlier version again.',
+    ko: '파드가 다시 이전 버전을 실행해요.',
+  },
   serving: {
     en: 'With {{up}} of {{all, etcd member|etcd members}}, nothing can change, but visitors still get answers.',
     ko: 'etcd 멤버가 {{all}}개 중 {{up}}개라 아무것도 바꿀 수 없지만, 방문자는 계속 응답을 받아요.',
@@ -149,6 +158,10 @@ export class StepSegments {
     if (arrival !== undefined && ['start', 'result', 'failed'].includes(name))
       return { name: 'request', sentence: arrival };
     if (name === 'failed') return undefined;
+    if (name === 'surge' && this.isRollback(records))
+      return { name: 'restoring', sentence: texts.restoring() };
+    if (name === 'updated' && this.isRollback(records))
+      return { name: 'restored', sentence: texts.restored() };
     if (name === 'minority') return this.ofVisitors(situation, records);
 
     // When a machine comes back, all of its containers restart, which isn't about any one pod.
@@ -156,6 +169,19 @@ export class StepSegments {
     return (
       findRefusal(output, records) ?? detail ?? (isAboutMachine ? undefined : this.pods.find(name))
     );
+  }
+
+  /** Whether the step's pods are of a revision that was stored before it. */
+  private isRollback(records: readonly SceneRecord[]): boolean {
+    const old = new Set(this.before.map(({ id }) => id));
+    return records
+      .filter((each) => each.table === 'pod')
+      .filter(({ id }) => !old.has(id))
+      .every((pod) =>
+        this.before.some(
+          (each) => each.table === 'object' && each.name.endsWith(`${revisionOf(pod)}`),
+        ),
+      );
   }
 
   private ofVisitors({ sentence }: Situation, records: readonly SceneRecord[]): Detail | undefined {
@@ -198,12 +224,14 @@ export class StepSegments {
     if (this.general.key === 'failed' || story === undefined) return undefined;
     if (/^(kubectl|k) (-\S+ \S+ )?exec /.test(story.line)) return texts.exec();
 
-    // How the tool reads its arguments has no picture.
+    // How the tool reads its arguments, and what it looks up first, has no picture.
     const [tool = ''] = story.line.split(' ');
+    const isDrawn = ({ beat, sentence }: StoryStep) =>
+      !sentence.key.startsWith('explain.api-read') &&
+      (beat !== 'command' || !say(sentence).startsWith(tool));
+
     return [story.steps, story.unfolded ?? []]
-      .map((steps) =>
-        steps.find(({ beat, sentence }) => beat !== 'command' || !say(sentence).startsWith(tool)),
-      )
+      .map((steps) => steps.find(isDrawn))
       .find((first) => first !== undefined && !laterBeats.has(first.beat))?.sentence;
   }
 

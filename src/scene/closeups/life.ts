@@ -69,6 +69,7 @@ function withSigterm(span: LifeSpan, sigterms: readonly { readonly atMs: number 
   const sigterm = sigterms.find(
     ({ atMs }) => atMs > span.fromMs && atMs + 1000 < (span.toMs ?? Infinity),
   );
+
   return span.kind === 'run' && sigterm ? { ...span, sigtermMs: sigterm.atMs } : span;
 }
 

@@ -251,7 +251,7 @@ export function workloadsIn(records: Records): readonly (Workload & { namespace:
 const podsOf = (workloads: readonly Workload[]) => workloads.flatMap(({ pods }) => pods);
 const namesOf = (workloads: readonly Workload[]) => listOf(workloads.map(({ name }) => name));
 const isStaying = ({ mark }: PodRecord): boolean => mark !== 'terminating';
-const revisionOf = ({ labels }: PodRecord) =>
+export const revisionOf = ({ labels }: PodRecord) =>
   labels['pod-template-hash'] ?? labels['controller-revision-hash'];
 
 const areNewVersion = (pods: readonly PodRecord[], old: readonly PodRecord[]): boolean =>

@@ -37,7 +37,7 @@ export function LinkTab({ run, packed, momentMs, problem }: Shared) {
   return (
     <>
       <div className={css.split}>
-        <Part name="preview">
+        <Part name="picture">
           <ScenePreview
             width={700}
             height={hasStory ? 700 : 560}

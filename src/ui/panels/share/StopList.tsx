@@ -32,8 +32,8 @@ function titleOf({ action, input }: Step, number: number): string {
 }
 
 /** Before a later step, things stand as the step before it left them. */
-const isListed = ({ step, key, segments }: Stop): boolean =>
-  step === 1 || key !== undefined || segments[0]?.key !== 'before';
+const isListed = ({ step, key, caption, segments }: Stop): boolean =>
+  (step === 1 && caption !== '') || key !== undefined || segments[0]?.key !== 'before';
 
 interface StopListProps {
   readonly editor: FigureEditor;

@@ -91,6 +91,7 @@ export class FigureEditor extends Store<EditorState> {
       const found = await outlinePage(this.page, this.shared as Shared, from);
       if (signal.aborted) return;
 
+      this.addNewParts(found);
       this.setState({ outline: found });
       if (found === undefined) return this.load(firstExample);
 
@@ -104,6 +105,18 @@ export class FigureEditor extends Store<EditorState> {
       this.setState({ markup: this.captions.write(markup, footage, script) });
       this.show(footage);
     });
+  }
+
+  /** What the user has done since choosing the parts may involve more of them. */
+  private addNewParts(outline: Outline | undefined): void {
+    const { attributes } = this.choices;
+    if (attributes?.['show'] === undefined || attributes['view'] !== outline?.attributes['view'])
+      return;
+
+    const partsOf = (each?: Outline) => String(each?.attributes['show'] ?? '').match(/\S+/g) ?? [];
+    const known = new Set([...partsOf(this.state.outline), ...attributes['show'].split(' ')]);
+    const added = partsOf(outline).filter((name) => !known.has(name));
+    this.choices.attributes = { ...attributes, show: [attributes['show'], ...added].join(' ') };
   }
 
   /** Goes to an example, or back to the author's own script. */
@@ -137,9 +150,13 @@ export class FigureEditor extends Store<EditorState> {
 
   setAttributes(changes: Attributes): void {
     const { source, markup, mistake } = this.state;
-    if (source === 'draft') this.choices.attributes = { ...this.choices.attributes, ...changes };
-
     this.setMarkup(editAttributes(markup, changes));
+
+    // They only make sense together, so none of them follows the page from now on.
+    const { view, show, highlight, layer, lanes } =
+      findScenes(this.state.markup)[0]?.attributes ?? {};
+    if (source === 'draft') this.choices.attributes = { view, show, highlight, layer, lanes };
+
     if (mistake === undefined) this.update('updating');
     else if (source === 'draft') this.draft();
     else this.update('replacing');

@@ -20,7 +20,7 @@ import { compareEnding } from '#scripted/ending.ts';
 import { parseScript } from '#scripted/parse-script.ts';
 import { tidyInputs } from './tidy-inputs.ts';
 import { limits, type Footage, type Script } from '#scripted/script.ts';
-import { workloadsIn } from '#scene/map/situations.ts';
+import { revisionOf, workloadsIn } from '#scene/map/situations.ts';
 
 /** By default, a draft shows at most this many of the latest entries. */
 const usualEntries = 10;
@@ -151,21 +151,11 @@ function nameOf(ref: string): string {
 /** The page's records at each entry that is shown, and at the end. */
 type States = readonly (readonly SceneRecord[])[];
 
-/** The workloads whose pods changed their version or restarted. Only an open row shows either. */
-function findReworked(states: States): readonly string[] {
+/** The workloads that had pods of several versions, which only an open row tells apart. */
+function findUpdated(states: States): readonly string[] {
   const all = states.flatMap((records) => workloadsIn(records));
-
-  return [...new Set(all.map(({ id }) => id))].filter((id) => {
-    const pods = all.flatMap((each) => (each.id === id ? each.pods : []));
-    const versions = pods.map(
-      ({ labels }) => labels['pod-template-hash'] ?? labels['controller-revision-hash'],
-    );
-    const counts = new Set(pods.map(({ restarts }) => restarts));
-    const isNew = !workloadsIn(states[0] ?? []).some((each) => each.id === id);
-    if (isNew) counts.add(0);
-
-    return new Set(versions).size > 1 || counts.size > 1;
-  });
+  const podsOf = (id: string) => all.flatMap((each) => (each.id === id ? each.pods : []));
+  return all.map(({ id }) => id).filter((id) => new Set(podsOf(id).map(revisionOf)).size > 1);
 }
 
 /** The user's own workloads and whatever they have open, and whatever else changed in the meantime. */
@@ -197,7 +187,7 @@ function directionOf(
   const listed = (all: readonly string[]) => all.slice(-limits.names).join(' ') || undefined;
   if (view === 'apps') return { view, show: listed(names) };
 
-  const reworked = findReworked(states);
+  const updated = findUpdated(states);
   const isCreation = states.length === 2 && workloadsIn(after).length > workloadsIn(before).length;
   // Slow motion took them through every component, unless an open row or a layer had the room.
   const followsCreation = isCreation && focus.layer === 'status' && !focus.subject.some(isRowId);
@@ -213,7 +203,7 @@ function directionOf(
     show: listed([...names, ...parts.flat()]),
     highlight: listed(
       drawn
-        .filter(({ id }) => isOpen(id) || reworked.includes(nameOf(id)))
+        .filter(({ id }) => isOpen(id) || updated.includes(nameOf(id)))
         .map(({ id }) => nameOf(id)),
     ),
     layer: focus.layer === 'status' ? undefined : focus.layer,

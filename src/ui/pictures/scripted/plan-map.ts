@@ -16,6 +16,7 @@ import { endsOf, routeOfCall, type CallEnds } from '../map/routes.ts';
 import { rowsOf, type Row } from '../map/rows.ts';
 import { strayProcessesOf, strayRowOf } from '../map/stray-pods.ts';
 import { failingMachines, hasVisitors } from '../map/use-content.ts';
+import { measure } from '../map/wrap.ts';
 import { placeNotes, type FigurePlan, type Shot } from './shot.ts';
 
 export interface PlacedRequest {
@@ -146,19 +147,30 @@ function countSplitWords({ nodeNotes, rows }: MapLayout): number {
     .filter((line) => !/([ :=]|\D\/)$/.test(line)).length;
 }
 
-/** A layer's facts are the point of its figure. This is the largest fit that splits the fewest. */
+/** The number of pods without an owner whose name doesn't fit. No row's label names those. */
+const countCutNames = ({ rows }: MapLayout): number =>
+  rows
+    .flatMap(({ row, marks }) => (row.kind === 'unowned' ? marks : []))
+    // A square has no name at all, which is worse than half of one.
+    .map(({ form, name, w }) =>
+      form === 'plain' ? 2 : Number(form === 'named' && measure(name, true) + 12 > w),
+    )
+    .reduce((sum, count) => sum + count, 0);
+
+/** A layer's facts and such names are the point of their figure. This is the largest fit that splits the fewest. */
 function keepWordsWhole(contents: readonly MapContent[], width: number, usual: Fit): Fit {
-  const layered = contents.filter(({ focus }) => focus.layer !== 'status');
+  const worded = contents.filter(
+    ({ focus, rows }) => focus.layer !== 'status' || rows.some(({ kind }) => kind === 'unowned'),
+  );
   let best = { fit: usual, count: Infinity };
 
   for (let percent = Math.round(usual.zoom * 100); percent >= minZoomPercent; percent -= 5)
     for (const side of new Set([usual.side, Math.max(usual.side, addressSide)])) {
       const fit = { ...usual, zoom: percent / 100, side };
       const room = roomIn({ width, height: maxMapHeight }, fit.zoom);
-      const count = layered.reduce(
-        (sum, each) => sum + countSplitWords(layoutMap(each, room, fit)),
-        0,
-      );
+      const count = worded
+        .map((each) => layoutMap(each, room, fit))
+        .reduce((sum, each) => sum + countSplitWords(each) + countCutNames(each), 0);
 
       if (count === 0) return fit;
       if (count < best.count) best = { fit, count };
