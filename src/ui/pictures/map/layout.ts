@@ -221,7 +221,9 @@ export function layoutMap(content: MapContent, room: Size, fit: Fit): MapLayout 
   const window = { x: 0, y: rowsY, w: room.width, h: rowsHeight > h ? h - markerHeight : h };
   const columns = columnsOf(heights.toRows + h + 6);
 
-  const agents = form === undefined ? [] : columns.map((column) => layoutAgents(column, heights));
+  const hasProxy = showsComponent(content.focus, 'kube-proxy');
+  const agents =
+    form === undefined ? [] : columns.map((column) => layoutAgents(column, heights, hasProxy));
   const isShown = ({ program }: Tile) => !program || showsComponent(content.focus, program);
   const nodes = {
     ...keepTiles(merge(agents), isShown),

@@ -94,13 +94,13 @@ function runtimeOf(column: Column): Tile {
   return tileIn(column, 'containerd', { x: x + 2, y: y + 2, w: Math.min(76, w - 4), h: 18 });
 }
 
-function agentsOf(column: Column, heights: Heights): NodeBand {
+function agentsOf(column: Column, heights: Heights, hasProxy: boolean): NodeBand {
   const { header, agent: h, toNotes, toWell } = heights;
   const { well } = column;
   const y = column.y + header;
   const gap = column.w > 120 ? 12 : 8;
   const both = well.w - gap;
-  const hasName = both >= agentWidths.kubelet + agentWidths.icon;
+  const hasName = both >= agentWidths.kubelet + (hasProxy ? agentWidths.icon : 0);
   const w = Math.max(both / 2, hasName ? agentWidths.kubelet : 0);
   const kubelet = tileIn(column, 'kubelet', { x: well.x, y, w, h });
   const proxy = tileIn(column, 'kube-proxy', { x: right(kubelet) + gap, y, w: both - w, h });
@@ -126,8 +126,8 @@ function agentsOf(column: Column, heights: Heights): NodeBand {
   };
 }
 
-export function layoutAgents(column: Column, heights: Heights): NodeBand {
-  if (column.kind === 'node') return agentsOf(column, heights);
+export function layoutAgents(column: Column, heights: Heights, hasProxy: boolean): NodeBand {
+  if (column.kind === 'node') return agentsOf(column, heights, hasProxy);
 
   // The shared column has one edge for all of its machines.
   const [machine] = column.machines;
