@@ -459,3 +459,20 @@ See you next week.
   await scene.evaluate((element) => element.setAttribute('step', '2'));
   await expect(frame.getByText('What did it create?')).toBeVisible({ timeout: 60_000 });
 });
+
+test("an interactive command doesn't open the panel over the text", async ({
+  terrarium: { page },
+  openPost,
+}) => {
+  await page.setViewportSize({ width: 730, height: 800 });
+  await openPost('<pre>kubectl run box -it --image=busybox -- sh</pre>');
+  await page.locator('[data-run-block]').click();
+
+  const link = page.locator('terrarium-block').getByRole('button', { name: /terminal/i });
+  const panel = page.locator('terrarium-panel aside');
+  await expect(link).toBeVisible({ timeout: 90_000 });
+  await expect(panel).toHaveAttribute('data-size', 'collapsed');
+
+  await link.click();
+  await expect(panel).toHaveAttribute('data-size', 'open');
+});

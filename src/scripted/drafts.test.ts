@@ -372,10 +372,10 @@ test.each<[string, number, readonly Command[]]>([
   const draft = await draftOf(commands, 25, { run: newRun('default'), from });
   await expectTrue(name, draft);
 
-  const captions = playedStops(draft.recording).map(({ caption }) => caption);
-  if (name === 'requests')
-    expect(draft.recording.frames.at(-1)?.command?.output).toMatch(/^RemoteAddr/);
-  else expect(captions).toEqual([...new Set(captions)]);
+  const { stops, frames } = draft.recording;
+  const captions = stops.flatMap(({ step, caption, isCut }) => (isCut ? [] : `${step} ${caption}`));
+  expect(captions).toEqual([...new Set(captions)]);
+  if (name === 'requests') expect(frames.at(-1)?.command?.output).toMatch(/^RemoteAddr/);
 });
 
 test('edits give the frames of a new recording, and outlast a change of parts', async () => {

@@ -29,11 +29,11 @@ const texts = defineTexts('figurePod', {
     ko: '{{name, 이}} {{restarts}}번 재시작한 뒤 Ready 상태가 됐어요.',
   },
   initializing: {
-    en: '{{name}} is at init container {{number}} of {{all}}. Its app has to wait.',
+    en: '{{name}} is at init container {{number}} of {{all}}. Its main container waits.',
     ko: '{{name, 이}} 초기화 컨테이너 {{all}}개 중 {{number}}번째 단계에 있어요. 앱은 아직 시작하지 않아요.',
   },
   initialized: {
-    en: '{{name}} is initialized, so its app starts.',
+    en: '{{name}} is initialized, so its main container starts.',
     ko: '{{name}}의 초기화가 끝나서 앱이 시작돼요.',
   },
   pending: {
