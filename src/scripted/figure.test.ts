@@ -1,6 +1,7 @@
 // Scripts are played in a real cluster: every example, and the mistakes that authors make.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { filesBelow } from '#test/testing/files.ts';
 import { formatText } from '#actions/formats.ts';
 import { applyDiff } from '#scene/history/diff.ts';
 import type { SceneRecord } from '#scene/history/records.ts';
@@ -34,7 +35,7 @@ function mistakeIn(steps: string, language: 'en' | 'ko' = 'en', attributes = '')
 
 test('the menu lists every example', () => {
   const listed = Object.keys(figureExamples).map((name) => `${name}.html`);
-  expect(readdirSync('public/figures').sort()).toEqual(listed.sort());
+  expect(filesBelow('public/figures')).toEqual(listed.sort());
 });
 
 test.each(Object.keys(figureExamples))('the example %s meets its goals', (name) => {
