@@ -99,6 +99,12 @@ export async function measureMap(): Promise<Record<string, number>> {
     const mapPausedPercent = await loadOf(first);
     await first.close();
 
+    const failing = await open('');
+    await failing.locator('[data-choice="master"]').click();
+
+    const failure = await watchFrames(failing, restMs);
+    await failing.close();
+
     const large = await open('?nodes=10');
     await large.getByRole('button', { name: 'Terminal', exact: true }).click();
     await large
@@ -120,6 +126,7 @@ export async function measureMap(): Promise<Record<string, number>> {
       mapIdlePercent,
       mapPausedPercent,
       mapIdleFramesPerSecond: idle.perSecond,
+      mapFailureFramesPerSecond: failure.perSecond,
       mapFirstTokenMs,
       mapSlowMotionFramesPerSecond: slow.perSecond,
       mapLongestTaskMs: Math.max(idle.longestTaskMs, slow.longestTaskMs),
