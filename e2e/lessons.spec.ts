@@ -101,6 +101,7 @@ async function playToEnd(
 function latePicture(steps: Lesson['steps'], index: number, isSolved: boolean): string {
   const { picture, holds, reveals } = steps[index]?.staging ?? {};
   if (isSolved && holds !== undefined) return '[data-key-moment] [data-closeup]';
+  if (isSolved && reveals === 'apps') return '[data-view="apps"] [data-light="lit"]';
 
   // Any other close-up is there only while its subject exists.
   const isCertain = picture === 'manifest' || pictureAt(steps, index) === 'timeline';
