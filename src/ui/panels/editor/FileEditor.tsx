@@ -14,6 +14,7 @@ import { changeTo, useMarks, withFix, type Note } from './marks-store.ts';
 import type { OpenFile } from './open-file.ts';
 import { PlainEditor } from './PlainEditor.tsx';
 import { useMonaco } from './use-monaco.ts';
+import { tabHint, useTabKey } from '../../design/use-tab-key.ts';
 import css from './editor.module.css';
 
 /** Widths in pixels: of a character of code, of a Latin and a Korean one in a note, and of the margins. */
@@ -59,6 +60,8 @@ export function FileEditor({ file }: { readonly file: OpenFile }) {
   const { t: panels } = useTranslation('panels');
   const box = useRef<HTMLDivElement>(null);
   const rich = useMonaco(box);
+  const say = useSay();
+  const { holdsTab, handlers } = useTabKey();
   const { width } = useSize(box);
   const { path, text } = file;
   const marks = useMarks(path);
@@ -87,9 +90,15 @@ export function FileEditor({ file }: { readonly file: OpenFile }) {
 
   return (
     <div className={css.editor} data-editor={rich === undefined ? 'light' : 'monaco'}>
-      <div ref={box} className={css.body}>
+      <div ref={box} className={css.body} {...handlers}>
         {isBinary(text) ? <p className={css.list}>{t('files.binary')}</p> : editor}
         <QuickFix file={file} notes={marks.notes} />
+        {/* The light editor has no use for Tab. */}
+        {holdsTab && rich !== undefined && (
+          <small className={css.tabHint} data-tab-hint>
+            {say(tabHint())}
+          </small>
+        )}
       </div>
       <ul className={css.problems} aria-label={panels('editor.problems')} aria-live="polite">
         {marks.notes.map((note, index) =>

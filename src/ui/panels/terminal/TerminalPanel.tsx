@@ -13,6 +13,8 @@ import { guardAgainstLeaving } from './leave-guard.ts';
 import { Screen } from './Screen.tsx';
 import type { Page } from '../../store/page.ts';
 import { useTerminal, usePage } from '../../store/use-page.ts';
+import { tabHint, useTabKey } from '../../design/use-tab-key.ts';
+import { useSay } from '../../i18n/say.ts';
 import css from './terminal.module.css';
 
 /** In a large cluster, machines that aren't in the menu can be reached with `ssh`. */
@@ -78,6 +80,8 @@ export function TerminalPanel({ hasButtons }: { readonly hasButtons: boolean }) 
   const active = useTerminal((state) => state.active);
   const beside = useTerminal((state) => state.beside);
   const busy = useTerminal((state) => state.busy);
+  const say = useSay();
+  const { hasTakenTab, handlers } = useTabKey();
   useEffect(guardAgainstLeaving, []);
 
   return (
@@ -98,7 +102,7 @@ export function TerminalPanel({ hasButtons }: { readonly hasButtons: boolean }) 
           {hasButtons && <TerminalButtons />}
         </TabStrip>
       )}
-      <div className={css.panes}>
+      <div className={css.panes} {...handlers}>
         {tabs
           .filter((id) => id === active || id === beside)
           .map((id) => (
@@ -111,6 +115,11 @@ export function TerminalPanel({ hasButtons }: { readonly hasButtons: boolean }) 
               <Screen id={id} isActive={id === active} />
             </div>
           ))}
+        {hasTakenTab && (
+          <small className={css.tabHint} data-tab-hint>
+            {say(tabHint())}
+          </small>
+        )}
       </div>
     </div>
   );
