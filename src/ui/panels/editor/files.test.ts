@@ -1,6 +1,6 @@
 // Tests the pure parts of Files: which uploads are accepted, which command applies a file, and
 // which line a field is on.
-import { strToU8, zipSync } from 'fflate';
+import { strToU8, Zip, ZipPassThrough, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import {
   differingLines,
@@ -60,6 +60,55 @@ test('a zip file that understates its sizes is refused', async () => {
     files: [],
     leftOut: [{ name: 'a.zip', why: 'unreadable' }],
   });
+});
+
+test('a zip file is refused if its local headers understate the size too', async () => {
+  const zip = Buffer.from(zipSync({ a: new Uint8Array(limits.fileBytes) }, { level: 1 }));
+  zip.writeUInt32LE(10, 22);
+  expect((await readIncoming([understated(zip)])).leftOut).toEqual([
+    { name: 'a.zip', why: 'unreadable' },
+  ]);
+});
+
+test('a streamed zip file may contain another archive', async () => {
+  const parts: Uint8Array[] = [];
+  const zip = new Zip((_, part) => parts.push(part));
+  const contents = {
+    'app.jar': zipSync({ 'a.yaml': strToU8('inner') }),
+    'a.yaml': strToU8('outer'),
+  };
+  for (const [name, bytes] of Object.entries(contents)) {
+    const entry = new ZipPassThrough(name);
+    zip.add(entry);
+    entry.push(bytes, true);
+  }
+
+  zip.end();
+  expect(await readIncoming([file('a.zip', Buffer.concat(parts))])).toEqual({
+    files: [{ name: 'a.yaml', text: 'outer' }],
+    leftOut: [{ name: 'app.jar', why: 'binary' }],
+  });
+});
+
+test('an entry that the directory does not list is ignored', async () => {
+  const hidden = Buffer.from(zipSync({ 'a.yaml': strToU8('hidden') }));
+  const zip = Buffer.concat([
+    hidden.subarray(0, hidden.indexOf('PK\x01\x02')),
+    zipSync({ 'a.yaml': strToU8('listed') }),
+  ]);
+  expect((await readIncoming([file('a.zip', zip)])).files).toEqual([
+    { name: 'a.yaml', text: 'listed' },
+  ]);
+});
+
+test.each([
+  ['UTF-8', Buffer.from('한글').toString('latin1')],
+  ['CP949', '\xc7\xd1\xb1\xdb'],
+])('a Korean name in %s needs no flag', async (_, name) => {
+  const placeholder = 'x'.repeat(name.length);
+  const plain = Buffer.from(zipSync({ [placeholder]: strToU8('a') })).toString('latin1');
+  const zip = Buffer.from(plain.replaceAll(placeholder, name), 'latin1');
+  expect((await readIncoming([file('a.zip', zip)])).files).toEqual([{ name: '한글', text: 'a' }]);
 });
 
 test('the archive of a chart comes in, although it is no text', async () => {

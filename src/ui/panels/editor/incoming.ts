@@ -3,7 +3,7 @@ import type { HomeFile } from '#actions/command.ts';
 import { isPrivateKey, isPrivateName } from '#actions/credentials.ts';
 import { isChartArchive, isHomeName } from '#actions/home.ts';
 import { textOfBytes } from '#api/meta/byte-text.ts';
-import { unzip } from './unzip.ts';
+import { isLoadError } from '../../design/load-error.ts';
 
 export interface Incoming {
   /** Includes the folders that it was uploaded in. */
@@ -79,7 +79,8 @@ class Intake {
 
   async take({ name, size, bytes }: Incoming): Promise<void> {
     if (/^[^/]+\.zip$/i.test(name) && size <= limits.zipBytes) {
-      const entries = unzip(await bytes(), (inner, innerSize) =>
+      const { unzip } = await import('./unzip.ts');
+      const entries = await unzip(await bytes(), (inner, innerSize) =>
         this.admits(inner, innerSize, true),
       );
       for (const [inner, content] of entries) this.add(inner, content, true);
@@ -97,7 +98,7 @@ export async function readIncoming(
     try {
       await intake.take(file);
     } catch (error) {
-      if (error instanceof TooMuch) throw error;
+      if (error instanceof TooMuch || isLoadError(error)) throw error;
       intake.leaveOut(file.name, 'unreadable');
     }
   }

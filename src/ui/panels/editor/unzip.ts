@@ -1,59 +1,53 @@
 // Unpacks an untrusted zip file, whose entries may overlap or understate their size.
-import { Unzip, UnzipInflate, unzipSync } from 'fflate';
-import { pushInSlices } from '#api/meta/push-in-slices.ts';
+import {
+  configure,
+  Uint8ArrayReader,
+  Uint8ArrayWriter,
+  ZipReader,
+  type FileEntry,
+} from '@zip.js/zip.js/lib/zip-core-custom.js';
 
-/** An entry takes at least this much of the zip file's directory. */
-const leastEntryBytes = 46;
+/** Deflate expands data about 1,000 times at most, so a chunk yields up to 16 MB. */
+const chunkSize = 16 * 1024;
+/** A directory can list a million entries, so the page gets a turn after this many. */
+const entriesPerTask = 1000;
 
-/** The declared sizes of the files that `admits` accepts, by name. Nothing is unpacked yet. */
-function listFiles(zip: Uint8Array, admits: (name: string, size: number) => boolean) {
-  const sizes = new Map<string, number>();
-  let count = 0;
-  unzipSync(zip, {
-    filter({ name, size, originalSize }) {
-      if (++count * leastEntryBytes > zip.length) throw new Error('more entries than fit');
-      if (!name.endsWith('/') && admits(name, Math.max(size, originalSize)))
-        sizes.set(name, originalSize);
-      return false;
-    },
-  });
+/** Korean Windows writes names in its own code page, and doesn't say so. Undefined leaves it to the library. */
+function decodeText(bytes: Uint8Array, encoding: string): string | undefined {
+  if (encoding !== 'cp437') return undefined;
 
-  return sizes;
+  const korean = new TextDecoder('euc-kr').decode(bytes);
+  return /^[ -~ㄱ-ㅣ가-힣]*$/.test(korean) ? korean : undefined;
 }
 
 /**
- * Returns the files that `admits` accepts, by name.
+ * Returns the files that the zip file's directory lists and `admits` accepts, by name.
  * @throws if the zip file is damaged, or as soon as a file exceeds its declared size.
  */
-export function unzip(
+export async function unzip(
   zip: Uint8Array,
   admits: (name: string, size: number) => boolean,
-): Map<string, Uint8Array> {
-  const sizes = listFiles(zip, admits);
-  const files = new Map<string, Uint8Array>();
-  const incomplete = new Set(sizes.keys());
+): Promise<Map<string, Uint8Array>> {
+  configure({ chunkSize, useWebWorkers: false });
 
-  const stream = new Unzip((file) => {
-    const size = sizes.get(file.name);
-    if (size === undefined || files.has(file.name)) return;
-
-    const content = new Uint8Array(size);
-    let length = 0;
-    files.set(file.name, content);
-    file.ondata = (error, part) => {
-      if (error) throw error;
-      if (length + part.length > size) throw new Error(`${file.name} exceeds its declared size`);
-
-      content.set(part, length);
-      length += part.length;
-      if (length === size) incomplete.delete(file.name);
-    };
-
-    file.start();
+  // `admits` refuses a name such as `../a`, without refusing the other files.
+  const reader = new ZipReader(new Uint8ArrayReader(zip), {
+    decodeText,
+    filenameValidation: 'tolerant',
   });
-  stream.register(UnzipInflate);
-  pushInSlices(stream, zip);
 
-  if (incomplete.size > 0) throw new Error('a file is missing or cut short');
+  const admitted: FileEntry[] = [];
+  let count = 0;
+  for await (const entry of reader.getEntriesGenerator()) {
+    const size = Math.max(entry.compressedSize, entry.uncompressedSize);
+    if (!entry.directory && admits(entry.filename, size)) admitted.push(entry);
+    if (++count % entriesPerTask === 0) await new Promise((resolve) => setTimeout(resolve));
+  }
+
+  const files = new Map<string, Uint8Array>();
+  const checks = { checkCrc32: true, checkOverlappingEntry: true };
+  for (const entry of admitted)
+    files.set(entry.filename, await entry.getData(new Uint8ArrayWriter(), checks));
+
   return files;
 }
