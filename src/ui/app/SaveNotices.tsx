@@ -1,4 +1,4 @@
-// Notices about saved work, which stay visible for as long as they apply.
+// Notices about saved work, which stay until they're closed or no longer apply.
 import { X } from 'lucide-react';
 import { useTranslation } from '../i18n/translate.ts';
 import { Button, IconButton } from '../design/Button.tsx';
@@ -11,10 +11,13 @@ import { openCopy } from '../store/start/switch-cluster.ts';
 import { useSaved, useNotices, useRun, usePage } from '../store/use-page.ts';
 import css from './notices.module.css';
 
+/** It doesn't come back once it's closed. The browser still asks before the user leaves. */
 export function UnsavedNotice() {
+  const page = usePage();
   const { t } = useTranslation('clusters');
   const unsaved = useSaved((saved) => saved.unsaved);
-  if (unsaved.size === 0) return null;
+  const isKnown = useNotices((state) => state.knowsOfUnsaved);
+  if (unsaved.size === 0 || isKnown) return null;
   return (
     <div className={css.notice} data-kept="unsaved">
       <span>{t('unsaved')}</span>
@@ -24,6 +27,9 @@ export function UnsavedNotice() {
       >
         {t('download')}
       </Button>
+      <IconButton label={t('close')} onClick={() => page.notices.dismissUnsaved()}>
+        <X size={14} />
+      </IconButton>
     </div>
   );
 }

@@ -70,6 +70,8 @@ export interface NoticeState {
   readonly update: (() => void) | undefined;
   /** Whether the page has paused the cluster because the user is away. */
   readonly isUnattended: boolean;
+  /** Whether the user has closed the notice that their work can't be saved. */
+  readonly knowsOfUnsaved: boolean;
 }
 
 /** `page.notices`. Components read it with `useNotices`. */
@@ -89,6 +91,7 @@ export class NoticeStore extends Store<NoticeState> {
       fullReplay: undefined,
       update: undefined,
       isUnattended: false,
+      knowsOfUnsaved: false,
     });
     this.address = address;
   }
@@ -187,6 +190,10 @@ export class NoticeStore extends Store<NoticeState> {
 
   postponeUpdate(): void {
     this.setState({ update: undefined });
+  }
+
+  dismissUnsaved(): void {
+    this.setState({ knowsOfUnsaved: true });
   }
 
   setUnattended(isUnattended: boolean): void {
