@@ -9,6 +9,7 @@ import { firstChunks } from './scripts/bundle/first-chunks.ts';
 import { collectBundledFiles, writeLicenses } from './scripts/bundle/licenses-plugin.ts';
 import { linkPreviews } from './scripts/bundle/link-previews.ts';
 import { offlinePlugin } from './scripts/bundle/offline-plugin.ts';
+import { ownJsxRuntime } from './scripts/bundle/own-jsx-runtime.ts';
 import { precompress } from './scripts/bundle/precompress.ts';
 import { sandboxNotice } from './scripts/bundle/sandbox-notice.ts';
 import { standaloneScripts } from './scripts/bundle/standalone-scripts.ts';
@@ -34,6 +35,7 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
+    ownJsxRuntime(),
     compileHint,
     sandboxNotice(),
     contentPolicy(),

@@ -12,6 +12,7 @@ const exceptions = {
   'src/ui/panels/editor/monaco.ts': 'configures Monaco, which is global',
   'src/ui/panels/terminal/editor-keys.ts': 'configures Vim, which is global',
   'src/ui/i18n/set-up.ts': "holds the document's language and labels",
+  'src/ui/i18n/jsx-runtime.ts': 'knows whether the document is translated',
   'src/ui/pictures/measure.ts': "caches the widths of the document's fonts",
   'src/ui/pictures/image/trace.ts': 'caches conversions of colours',
   'src/ui/store/saved/database.ts': "names the browser's databases",

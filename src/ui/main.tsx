@@ -12,6 +12,7 @@ import { PageContext } from './store/use-page.ts';
 import { workerPort } from './store/connection/worker-port.ts';
 import { isLoadError } from './design/load-error.ts';
 import { Failure } from './design/Part.tsx';
+import { Translatable } from './i18n/Translatable.tsx';
 
 const preloadAfterMs = 1500;
 /** Saved work usually loads within this time, which avoids a flash of an empty cluster. */
@@ -41,7 +42,7 @@ const root = createRoot(container);
 
 function mount(content: ReactNode): void {
   // In a transition, React renders in short slices.
-  startTransition(() => root.render(content));
+  startTransition(() => root.render(<Translatable>{content}</Translatable>));
 }
 
 function render(page: Page, content: ReactNode): void {

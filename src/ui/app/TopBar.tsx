@@ -39,7 +39,7 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
           {t('app.skip', { ns: 'ui' })}
         </a>
       )}
-      <span className={css.brand}>
+      <span className={css.brand} translate="no">
         <Logo /> {!compact && 'Terrarium'}
       </span>
       {!compact && <Place />}

@@ -28,7 +28,7 @@ const scrollTo = (tab: HTMLElement | null): void =>
 export function TabStrip({ label, tabs, shown, choose, close, closeLabel, children }: Props) {
   return (
     <ToolHead>
-      <div className={css.tabs} role="group" aria-label={label}>
+      <div className={css.tabs} translate="no" role="group" aria-label={label}>
         {tabs.map(({ id, title, mark }) => (
           <span
             key={id}

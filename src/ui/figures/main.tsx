@@ -11,6 +11,7 @@ import { FigurePlayer } from './figure-player.ts';
 import { figureNamed } from './figures.ts';
 import { FigureView } from './FigureView.tsx';
 import { limitLifetime } from './lifetime.ts';
+import { Translatable } from '../i18n/Translatable.tsx';
 import css from './figure.module.css';
 
 const stepMs = 2200;
@@ -110,7 +111,11 @@ async function show(root: HTMLElement): Promise<void> {
     player.store.subscribe(({ problem }, before) => {
       if (problem !== undefined && before.problem === undefined) fail(problem);
     });
-    view.render(<FigureView player={player} defaultModel={recordedModels[name]} />);
+    view.render(
+      <Translatable>
+        <FigureView player={player} defaultModel={recordedModels[name]} />
+      </Translatable>,
+    );
     post({ event: 'ready' });
     // System fonts are used until these load, or if loading fails.
     await import('../design/fonts.ts').catch(() => undefined);

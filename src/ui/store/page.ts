@@ -86,6 +86,7 @@ export class Page {
 
   private readonly openPort: () => SessionPort;
   private readonly parts = new Map<new (page: Page) => object, object>();
+  private readonly done = new Set<string>();
 
   /** Needs no DOM, and starts no worker. */
   constructor(options: PageOptions) {
@@ -163,6 +164,14 @@ export class Page {
   part<Part extends object>(Class: new (page: Page) => Part): Part {
     if (!this.parts.has(Class)) this.parts.set(Class, new Class(this));
     return this.parts.get(Class) as Part;
+  }
+
+  /** For an effect that can't be undone. A browser's translation mounts every component again. */
+  once(name: string, work: () => void): void {
+    if (this.done.has(name)) return;
+
+    this.done.add(name);
+    work();
   }
 }
 

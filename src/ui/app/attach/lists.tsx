@@ -49,7 +49,7 @@ export function Row({ name, note, state, onClick }: RowProps) {
   return (
     <li>
       <button type="button" className={css.row} onClick={onClick}>
-        <b>{name}</b>
+        <b translate="no">{name}</b>
         <span>{state}</span>
         <small>{note}</small>
       </button>

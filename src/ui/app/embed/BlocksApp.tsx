@@ -26,8 +26,10 @@ export default function BlocksApp() {
   const hasChoice = usePanelSize() === 'large';
   const hasCloseUp = hasChoice && picture === 'close-up';
   useEffect(() => {
-    confineFocusAndScroll();
-    page.part(BlockServer).start();
+    page.once('embed', () => {
+      confineFocusAndScroll();
+      page.part(BlockServer).start();
+    });
   }, [page]);
 
   if (title !== undefined)

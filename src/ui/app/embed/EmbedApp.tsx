@@ -60,21 +60,23 @@ export function EmbedApp({
     ({ picture, spaces }) => picture === 'apps' && spaces.every(({ isSystem }) => isSystem),
   );
   useEffect(() => {
-    confineFocusAndScroll();
-    connectToHost(page);
-    if (!embed.checkAddress()) return;
-    embed.followVisibility();
-    // The poster shows the scene's own cluster in its initial state, if the build recorded it.
-    // A link's inputs have made another cluster of it.
-    page.errors.catch(
-      disaster === undefined
-        ? openingRun(page).then(
-            ({ run }) => showFirstScene(page, run),
-            () => undefined,
-          )
-        : showDisasterScene(page, disaster.run),
-    );
-    if (options.start === 'now') page.errors.catch(embed.startScene());
+    page.once('embed', () => {
+      confineFocusAndScroll();
+      connectToHost(page);
+      if (!embed.checkAddress()) return;
+      embed.followVisibility();
+      // The poster shows the scene's own cluster in its initial state, if the build recorded it.
+      // A link's inputs have made another cluster of it.
+      page.errors.catch(
+        disaster === undefined
+          ? openingRun(page).then(
+              ({ run }) => showFirstScene(page, run),
+              () => undefined,
+            )
+          : showDisasterScene(page, disaster.run),
+      );
+      if (options.start === 'now') page.errors.catch(embed.startScene());
+    });
   }, [page, embed, disaster, options]);
 
   if ((page.address.lesson ?? page.address.lessonFiles) !== undefined && phase === 'running')

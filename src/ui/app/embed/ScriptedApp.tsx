@@ -63,7 +63,7 @@ export default function ScriptedApp({ options }: { readonly options: EmbedOption
   const problem = badAttribute ?? (mistake && describeMistake(mistake, say));
 
   const isOnScreen = useIsOnScreen();
-  useEffect(() => host.connect(), [host]);
+  useEffect(() => page.once('embed', () => host.connect()), [page, host]);
   useEffect(() => host.setOnScreen(isOnScreen), [host, isOnScreen]);
   useEffect(() => {
     if (problem !== undefined) host.fail(problem);

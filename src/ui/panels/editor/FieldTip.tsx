@@ -18,7 +18,7 @@ export function FieldTip({ text, line, column, offset }: PointedKey & { readonly
   return (
     <div className={css.tip} style={offset} role="tooltip">
       <code>
-        <b>{help.name}</b>: {help.type}
+        <b translate="no">{help.name}</b>: {help.type}
       </code>
       {help.lines.map((each) => (
         <p key={each.key}>{say(each)}</p>

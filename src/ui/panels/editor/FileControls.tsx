@@ -35,6 +35,7 @@ export function FileName() {
   return (
     <span
       className={css.name}
+      translate="no"
       title={isEdited ? desk('files.unsaved') : nameOf(path)}
       data-file-name
       data-marked={isEdited}

@@ -267,5 +267,5 @@ export default function MonacoEditor({
     page.files.noteRevealed();
   }, [page, reveal]);
 
-  return <div ref={element} className={css.monaco} data-testid="monaco" />;
+  return <div ref={element} className={css.monaco} translate="no" data-testid="monaco" />;
 }

@@ -39,7 +39,7 @@ const Line = memo(function Line({ text, className, note }: LineProps) {
     <div className={className}>
       {text.split(keys).map((part, at) => (at % 2 === 1 ? <i key={at}>{part}</i> : part))}
       {note && (
-        <span className={css.note} data-note-line={note.line}>
+        <span className={css.note} translate="yes" data-note-line={note.line}>
           {note.message}
         </span>
       )}
@@ -90,7 +90,7 @@ export function PlainEditor({ file, marks, inline, label, save, apply }: EditorP
 
   return (
     <div className={css.plain}>
-      <div ref={colored} className={css.colored} aria-hidden="true">
+      <div ref={colored} className={css.colored} translate="no" aria-hidden="true">
         <div>
           {file.text.split(/\r?\n/).map((text, at) => (
             <Line
@@ -110,6 +110,7 @@ export function PlainEditor({ file, marks, inline, label, save, apply }: EditorP
         autoCapitalize="off"
         autoCorrect="off"
         wrap="off"
+        translate="no"
         {...handlers}
         onSelect={({ currentTarget: { value, selectionStart } }) =>
           insertions.noteCursor(value.slice(0, selectionStart).split('\n').length)

@@ -43,7 +43,9 @@ function KeyHistory({ name }: { readonly name: string }) {
   const before = versions[at - 1];
   return (
     <>
-      <h3 className={css.key}>{name}</h3>
+      <h3 className={css.key} translate="no">
+        {name}
+      </h3>
       <ol className={css.versions} aria-label={t('keys.history')}>
         {versions
           .slice(-60)

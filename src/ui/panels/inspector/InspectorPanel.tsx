@@ -70,7 +70,7 @@ function Selection({ id }: { readonly id: string }) {
     >
       <div className={css.head}>
         <div className={css.name}>
-          <h2>{name}</h2>{' '}
+          <h2 translate="no">{name}</h2>{' '}
           <span>{overview?.sentMs === undefined ? note : clock(overview.sentMs)}</span>
         </div>
         <Actions id={id} />

@@ -224,7 +224,7 @@ export function RaftLog({
       <ul className={css.list}>
         {raft.members?.map((member) => (
           <li key={member.name}>
-            <strong>{member.name}</strong>{' '}
+            <strong translate="no">{member.name}</strong>{' '}
             {member.name === raft.leader ? t('inspector.leader') : ''}{' '}
             {member.match === undefined || member.match === 0
               ? ''

@@ -171,11 +171,11 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
   return (
     <>
       <div className={css.prompt}>
-        <label htmlFor={inputId}>
+        <label htmlFor={inputId} translate="no">
           {line.search === undefined ? <Prompt text={prompt} /> : own('search')}
         </label>
         {/* A hidden copy of the text gives the field its height, so that a long line wraps. */}
-        <div className={css.field} data-text={shown}>
+        <div className={css.field} translate="no" data-text={shown}>
           <textarea
             rows={1}
             ref={input}
@@ -212,10 +212,12 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
         )}
       </div>
       {line.search !== undefined && (
-        <output className={css.found}>{found ?? own('noMatch')}</output>
+        <output className={css.found} translate="no">
+          {found ?? own('noMatch')}
+        </output>
       )}
       {options !== undefined && (
-        <ul className={css.options}>
+        <ul className={css.options} translate="no">
           {options.options.slice(0, 200).map((option) => (
             <li key={option.text}>
               <button

@@ -31,7 +31,7 @@ export function FirstSteps({
       <dl>
         {(isNode ? onNode : onLaptop).map((command, index) => (
           <div key={command}>
-            <dt>
+            <dt translate="no">
               <button type="button" onClick={() => run(command)}>
                 {command}
               </button>

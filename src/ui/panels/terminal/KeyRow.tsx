@@ -21,6 +21,7 @@ export function KeyRow({ press }: { readonly press: (key: Key) => void }) {
     // A tap must not steal focus, so that the keyboard stays open.
     <div
       className={css.keys}
+      translate="no"
       role="group"
       aria-label={t('terminal.keys')}
       onPointerDown={(event) => event.preventDefault()}

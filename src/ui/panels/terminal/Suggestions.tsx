@@ -82,6 +82,7 @@ export function Suggestions({ line, isBusy, ask, onLine, onInterrupt }: Props) {
   return (
     <div
       className={css.suggestions}
+      translate="no"
       role="group"
       aria-label={t('suggestions')}
       onPointerDown={keep}

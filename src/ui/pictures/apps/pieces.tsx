@@ -69,7 +69,7 @@ export function ChipView({ chip }: { readonly chip: Chip }) {
       aria-label={label}
     >
       <KindIcon kind={chip.isMissing ? 'missing' : chip.kind} />
-      {chip.name !== '' && <b>{chip.name}</b>}
+      {chip.name !== '' && <b translate="no">{chip.name}</b>}
       <small>{chipWord(t, chip)}</small>
     </button>
   );

@@ -205,7 +205,9 @@ export function Choice({ model }: { readonly model: ChoiceModel }) {
           return (
             <li key={node.name} className={css.row} data-node={node.name} data-chosen={isChosen}>
               <span>
-                <span className={parts.title}>{node.name}</span>
+                <span className={parts.title} translate="no">
+                  {node.name}
+                </span>
                 {isChosen && (
                   <b className={css.chosen}>{say(model.isTie ? texts.drawn() : texts.chosen())}</b>
                 )}

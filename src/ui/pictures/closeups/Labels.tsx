@@ -30,7 +30,7 @@ function Card({
   return (
     <li className={css.card} style={usePodColor(pod)} data-found={isFound}>
       <p>
-        <b>{pod.name}</b>
+        <b translate="no">{pod.name}</b>
         {isFound && isSelecting && <Mark state="passed" />}
       </p>
       {labels.length === 0 && say(texts.none())}

@@ -167,7 +167,9 @@ export function Loop({ model }: { readonly model: LoopModel }) {
           )}
           <div className={parts.card}>
             <p className={parts.cardHead}>
-              <span className={parts.title}>{name}</span>
+              <span className={parts.title} translate="no">
+                {name}
+              </span>
               <span className={parts.faint}>{kind}</span>
             </p>
             <code className={at === watched ? parts.accent : parts.faint}>{field}</code>

@@ -85,7 +85,9 @@ export function Start({ model }: { readonly model: StartModel }) {
       <div className={css.drawing}>
         <div className={css.pod} data-built={hasSandbox}>
           <p className={parts.cardHead}>
-            <span className={parts.title}>{pod.name}</span>
+            <span className={parts.title} translate="no">
+              {pod.name}
+            </span>
             <span className={parts.faint}>Pod</span>
           </p>
           <p className={css.badges}>
@@ -105,7 +107,7 @@ export function Start({ model }: { readonly model: StartModel }) {
               data-state={container.runStage.state}
             >
               <p className={parts.cardHead}>
-                <b>{container.name}</b>
+                <b translate="no">{container.name}</b>
                 <span>{say(stateText(container))}</span>
               </p>
               <code data-state={container.imageStage.state}>

@@ -79,7 +79,9 @@ export function Volume({ model }: { readonly model: VolumeModel }) {
       </div>
       <div className={`${parts.card} ${css.claim}`} data-state={claimLooks[claim.phase]}>
         <p className={parts.cardHead}>
-          <span className={parts.title}>{claim.name}</span>
+          <span className={parts.title} translate="no">
+            {claim.name}
+          </span>
           <span className={parts.faint}>{say(texts.claim())}</span>
         </p>
         <p className={parts.cardHead}>
@@ -115,7 +117,9 @@ export function Volume({ model }: { readonly model: VolumeModel }) {
           </div>
           <div className={`${parts.well} ${css.storageClass}`}>
             <span className={parts.faint}>StorageClass</span>
-            <span className={parts.title}>{storageClass.name}</span>
+            <span className={parts.title} translate="no">
+              {storageClass.name}
+            </span>
             {storageClass.provisioner === undefined ? (
               <b className={parts.bad}>{say(texts.noClass())}</b>
             ) : (

@@ -91,7 +91,7 @@ export function Write({ model }: { readonly model: WriteModel }) {
                 data-state={state}
                 onPress={pressMachine && (() => pressMachine(machine))}
               >
-                <b>{name}</b>
+                <b translate="no">{name}</b>
                 <span>
                   {state === 'off' ? (
                     <PowerSign />

@@ -167,7 +167,7 @@ function PodInside({ pod, services, containers }: BlockOf<'pod'>) {
         {containers.map(({ name, image, mark, lines, mounts }) => (
           <div key={name}>
             <div className={css.container}>
-              <b>{name}</b>
+              <b translate="no">{name}</b>
               <Mark state={mark} />
               <code>
                 <Breakable text={image} />

@@ -98,6 +98,7 @@ export function Component({ machine, program, width, height }: ComponentProps) {
         className={css.tile}
         data-component={`${machine}/${program}`}
         data-program={program}
+        translate="no"
         // The runtime's name is a label on the box that holds its pods.
         data-bare={program === 'containerd' && height < 20}
         data-thing={id}

@@ -102,6 +102,7 @@ function MachineBox({ machine, box }: BoxProps) {
             tabIndex={-1}
             className={css.plate}
             data-thing={`machine:${name}`}
+            translate="no"
             data-state={state}
             title={`${name} · ${address}${on ? '' : ` · ${say(noPowerText)}`}`}
             aria-label={t('machine.label', {

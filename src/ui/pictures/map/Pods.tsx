@@ -57,6 +57,7 @@ export const Pod = memo(function Pod(props: PodProps) {
       className={css.pod}
       data-thing={pod.id}
       data-pod={name}
+      translate="no"
       data-form={form}
       data-mark={pod.mark}
       data-node={pod.node}

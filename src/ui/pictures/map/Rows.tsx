@@ -151,6 +151,7 @@ function ServiceLine({ line, top, color }: LineProps & { readonly top: number })
       style={colored(color)}
       transform={`translate(0 ${-top})`}
       data-thing={services[0].id}
+      translate="no"
       data-empty={isEmpty}
       data-service={`${services[0].namespace}/${services[0].name}`}
     >
@@ -247,6 +248,7 @@ function RowLabel({
       title={canOpen(row) && !isOpen ? say(headings.openRow({ name: fullName })) : fullName}
       aria-expanded={canOpen(row) ? isOpen : undefined}
       data-thing={object?.id ?? ''}
+      translate={kind === 'workload' ? 'no' : undefined}
       data-workload={kind === 'workload' ? `${namespace}/${name}` : undefined}
       data-open={isOpen || undefined}
       data-is-quiet={isQuiet}
