@@ -17,6 +17,7 @@ import { showPicture } from '../store/frame/show-panel.ts';
 import { HealthLine } from './HealthLine.tsx';
 import { leaveAndStartOver, moreItems } from './more-items.ts';
 import { useLesson, usePage, useScene, useRun, useSaved, useSettings } from '../store/use-page.ts';
+import { useIsSideways } from '../design/wide.ts';
 import css from './page.module.css';
 
 export function TopBar({ compact = false }: { readonly compact?: boolean }) {
@@ -27,11 +28,12 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
   // question's cluster.
   const mayLeave = !useLesson(isInExam);
   const controls = useLessonControls();
+  const isSideways = useIsSideways();
   // Learn has a bar of its own.
   if (useIsAtLearn()) return <div className={css.top} />;
 
   // On a phone, most tabs hide the picture.
-  const uncoverPicture = compact ? () => showPicture(page) : undefined;
+  const uncoverPicture = compact && !isSideways ? () => showPicture(page) : undefined;
   return (
     <header className={css.top}>
       {hasPicture && (
@@ -43,7 +45,7 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
         <Logo /> {!compact && 'Terrarium'}
       </span>
       {!compact && <Place />}
-      {!compact && <HealthLine />}
+      {(!compact || isSideways) && <HealthLine />}
       <span className={css.space} />
       {hasPicture && controls?.has('pictures') !== false && (
         <PictureSwitch onChoose={uncoverPicture} />

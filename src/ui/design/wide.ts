@@ -1,11 +1,17 @@
-// Breakpoints for the window's width.
+// Breakpoints for the window's size. The style sheets repeat them.
 import { useMediaQuery } from './media.ts';
 
-const wide = '(min-width: 900px)';
+/** Below this height in pixels, the usual bars would leave no room for the content. */
+export const shortHeight = 500;
+
+const wide = `(min-width: 900px) and (min-height: ${shortHeight}px)`;
+const sideways = `(min-width: 560px) and (height < ${shortHeight}px)`;
 
 /** Whether the desktop layout fits. */
 export const isWide = (): boolean => matchMedia(wide).matches;
 /** Like `isWide`, for components. */
 export const useIsWide = (): boolean => useMediaQuery(wide);
+/** A phone on its side, or a laptop at 200%. The picture is beside the tabs. */
+export const useIsSideways = (): boolean => useMediaQuery(sideways);
 /** Whether the card, Files and the picture fit side by side. */
 export const useHasThreeColumns = (): boolean => useMediaQuery('(min-width: 1240px)');

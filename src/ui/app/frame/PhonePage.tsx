@@ -1,6 +1,6 @@
-// The frame below 900 px. A phone has the picture above one sheet, with the tabs at the bottom. An
-// upright tablet has the two panes below the picture.
-import { lazy } from 'react';
+// The frame for a narrow or short window. A phone has the picture above one sheet, with the tabs at
+// the bottom, or beside it if it's on its side. An upright tablet has two panes below the picture.
+import { lazy, useRef } from 'react';
 import { useMediaQuery } from '../../design/media.ts';
 import { onDemand } from '../../design/on-demand.tsx';
 import { Part } from '../../design/Part.tsx';
@@ -20,10 +20,13 @@ import { Past } from '../Past.tsx';
 import { TopBar } from '../TopBar.tsx';
 import { FailureButtons } from './FailureButtons.tsx';
 import { CloseDetails, Pane, TabButton, TabStack } from './Pane.tsx';
-import { texts } from './texts.ts';
+import { tabNames, texts } from './texts.ts';
 import { useTabs } from './use-tabs.ts';
 import css from './frame.module.css';
 import { useLessonControls } from '../../store/lesson/lesson-controls.ts';
+import { Button } from '../../design/Button.tsx';
+import { useIsSideways } from '../../design/wide.ts';
+import { useTyping } from './use-typing.ts';
 
 const Reminder = lazy(() =>
   import('../../panels/lesson/Reminder.tsx').then((module) => ({ default: module.Reminder })),
@@ -37,15 +40,35 @@ const covering: readonly Tab[] = ['files', 'terminal', 'browser', 'etcd'];
 
 export function PhonePage() {
   const tabs = useTabs();
-  const isTablet = useMediaQuery('(min-width: 720px) and (min-height: 900px)');
+  const hasCard = tabs.includes('card');
+  const isTablet = useMediaQuery('(min-width: 720px) and (min-height: 900px)') && !hasCard;
+  const isSideways = useIsSideways();
+  const front = useView(({ recent }) => frontOf(recent, tabs));
+  const frame = useRef<HTMLDivElement>(null);
+  const typing = useTyping(frame, front);
+  const isTyping = typing.isTyping && !isTablet;
 
   return (
-    <div className={css.phone} data-has-card={tabs.includes('card')}>
-      <TopBar compact />
-      <div className={css.health}>
-        <HealthLine />
+    <div className={css.scroller}>
+      <div
+        ref={frame}
+        className={css.phone}
+        data-has-card={hasCard}
+        data-sideways={isSideways && !isTyping}
+        data-typing={isTyping}
+      >
+        <TopBar compact />
+        {!isSideways && !isTyping && (
+          <div className={css.health}>
+            <HealthLine />
+          </div>
+        )}
+        {isTablet ? (
+          <Tablet tabs={tabs} />
+        ) : (
+          <Phone tabs={tabs} front={front} stopTyping={isTyping ? typing.stop : undefined} />
+        )}
       </div>
-      {isTablet && !tabs.includes('card') ? <Tablet tabs={tabs} /> : <Phone tabs={tabs} />}
     </div>
   );
 }
@@ -69,23 +92,49 @@ function Tablet({ tabs }: { readonly tabs: readonly Tab[] }) {
   );
 }
 
-function Phone({ tabs }: { readonly tabs: readonly Tab[] }) {
-  const say = useSay();
-  const front = useView(({ recent }) => frontOf(recent, tabs));
+interface SheetProps {
+  readonly front: Tab;
+  /** Set while the sheet has the whole screen, because the user types in it. */
+  readonly stopTyping: (() => void) | undefined;
+}
+
+/** What shares the screen with the tab that is in front. */
+function useArrangement(front: Tab) {
+  const isSideways = useIsSideways();
   const hasPicture = !useLesson(isWithoutPicture);
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
-  const hasFailures = useLessonControls()?.has('break') === true;
+  const mayBreak = useLessonControls()?.has('break') === true;
   const hasStory = useStory(isStepping);
   const picture = useStory(({ picture = 'close-up', openStory }) =>
     openStory?.closeUp === undefined ? 'map' : picture,
   );
+  const prefersMap = useStory((state) => state.picture === 'map');
   const isSequence = useApps((state) => state.isSequence);
 
   const isAtStep = hasStory && front === 'activity';
   const hasCloseUp = isAtStep && picture === 'close-up' && !isSequence;
   // Details has a picture of its own, but a lesson talks about the map.
   const isOverview = front === 'details' && !isInLesson;
-  const isCovered = !hasPicture || hasCloseUp || isOverview || covering.includes(front);
+  const needsHeight = hasCloseUp || isOverview || covering.includes(front);
+  const isCovered = !hasPicture || (needsHeight && !isSideways);
+
+  return {
+    hasPicture,
+    hasCloseUp,
+    isCovered,
+    hasCaption: !isCovered && !isAtStep,
+    // Side by side there's nothing to choose, unless the user has turned the close-ups off before.
+    choice: isAtStep && (!isSideways || prefersMap) ? picture : undefined,
+    hasFailures: (front === 'activity' || (front === 'card' && mayBreak)) && !isAtStep,
+  };
+}
+
+function Phone({ tabs, front, stopTyping }: SheetProps & { readonly tabs: readonly Tab[] }) {
+  const say = useSay();
+  const isInLesson = useLesson(({ phase }) => phase !== 'list');
+  const hasStory = useStory(isStepping);
+  const { hasPicture, hasCloseUp, isCovered, hasCaption, choice, hasFailures } =
+    useArrangement(front);
 
   return (
     <>
@@ -95,7 +144,7 @@ function Phone({ tabs }: { readonly tabs: readonly Tab[] }) {
             <div className={css.ground}>
               <Picture insets={edges} />
             </div>
-            {!isCovered && !isAtStep && <Caption isCompact />}
+            {hasCaption && <Caption isCompact />}
             {isInLesson && (
               <Part name="lesson">
                 <PictureHeight />
@@ -104,19 +153,17 @@ function Phone({ tabs }: { readonly tabs: readonly Tab[] }) {
           </div>
         )}
         <div className={css.sheet} data-covers={isCovered}>
-          {isAtStep && (
+          {choice !== undefined && (
             <div className={css.pictureChoice}>
               {hasCloseUp && <MachineStrip />}
-              <PictureChoice shown={picture} />
+              <PictureChoice shown={choice} />
             </div>
           )}
           {isCovered && <Past />}
-          <SheetHead front={front} isInLesson={isInLesson} />
+          <SheetHead front={front} stopTyping={stopTyping} />
           <TabStack tabs={tabs} front={front} />
         </div>
-        {(front === 'activity' || (front === 'card' && hasFailures)) && !isAtStep && (
-          <FailureButtons />
-        )}
+        {hasFailures && <FailureButtons />}
       </main>
       {(hasStory || !tabs.includes('card')) && <Player isCompact />}
       <nav className={css.tabBar} aria-label={say(texts.tabs())}>
@@ -128,7 +175,15 @@ function Phone({ tabs }: { readonly tabs: readonly Tab[] }) {
   );
 }
 
-function SheetHead({ front, isInLesson }: { readonly front: Tab; readonly isInLesson: boolean }) {
+function SheetHead({ front, stopTyping }: SheetProps) {
+  const say = useSay();
+  const isInLesson = useLesson(({ phase }) => phase !== 'list');
+  const done = stopTyping && (
+    <Button className={css.done} onClick={stopTyping} data-done-typing>
+      {say(texts.done())}
+    </Button>
+  );
+
   return (
     <>
       {isInLesson && front !== 'card' && front !== 'activity' && (
@@ -136,7 +191,14 @@ function SheetHead({ front, isInLesson }: { readonly front: Tab; readonly isInLe
           <Reminder />
         </Part>
       )}
-      {front === 'files' && <FileBar />}
+      {front === 'files' && <FileBar>{done}</FileBar>}
+      {front === 'terminal' && done && (
+        <div className={css.typingBar}>
+          <b>{say(tabNames.terminal())}</b>
+          <HealthLine />
+          {done}
+        </div>
+      )}
       {front === 'details' && (
         <div className={css.cornerRow}>
           <CloseDetails className={css.corner} />

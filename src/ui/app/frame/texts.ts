@@ -26,6 +26,7 @@ export const texts = defineTexts('frame', {
   master: { en: 'Power off a master', ko: '마스터 끄기' },
   moreFailures: { en: 'More failures…', ko: '다른 장애…' },
   more: { en: 'More…', ko: '다른 장애…' },
+  done: { en: 'Done', ko: '완료' },
   startOver: { en: 'Start over', ko: '처음부터' },
   leave: { en: 'Leave the lesson', ko: '수업 나가기' },
   clearChosen: { en: 'Clear', ko: '선택 해제' },

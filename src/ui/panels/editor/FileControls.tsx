@@ -178,10 +178,11 @@ export function FileButtons({ isQuiet = false }: { readonly isQuiet?: boolean })
 }
 
 /** All of them in one row, for a phone or an embed, where the editor has no pane. */
-export const FileBar = () => (
+export const FileBar = ({ children }: { readonly children?: ReactNode }) => (
   <div className={css.bar}>
     <FileName />
     <FileMenu />
     <FileButtons />
+    {children}
   </div>
 );

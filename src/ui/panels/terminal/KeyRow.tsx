@@ -27,7 +27,7 @@ export function KeyRow({ press }: { readonly press: (key: Key) => void }) {
       onPointerDown={(event) => event.preventDefault()}
     >
       {Object.entries(faces).map(([key, face]) => (
-        <button key={key} type="button" onClick={() => press(key as Key)}>
+        <button key={key} type="button" data-key={key} onClick={() => press(key as Key)}>
           {face}
         </button>
       ))}

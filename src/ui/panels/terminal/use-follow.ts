@@ -18,7 +18,7 @@ const sizeOf = (box: HTMLElement): string =>
 
 /**
  * Attach `box` to the scrolling element. `resume` starts following again. While the terminal
- * `isEmpty`, it stays at the top.
+ * `isEmpty`, it stays at the top, unless that would hide the prompt from someone who is typing.
  */
 export function useFollow(isEmpty: boolean): {
   readonly box: RefObject<HTMLDivElement | null>;
@@ -32,7 +32,9 @@ export function useFollow(isEmpty: boolean): {
     const element = box.current;
     if (element === null) return;
     size.current = sizeOf(element);
-    if (isFollowing.current && !isEmpty) element.scrollTop = targetOf(element);
+
+    const staysAtTop = isEmpty && element.querySelector('textarea:focus') === null;
+    if (isFollowing.current && !staysAtTop) element.scrollTop = targetOf(element);
   }, [isEmpty]);
   // A full terminal drops old text as new text arrives, so its size may stay the same.
   useLayoutEffect(follow);
@@ -46,8 +48,14 @@ export function useFollow(isEmpty: boolean): {
       ...box.current.querySelectorAll(':scope > *, :scope > :last-child > *'),
     ])
       observer.observe(each);
-    return () => observer.disconnect();
-  }, [follow]);
+
+    const line = box.current.querySelector('textarea');
+    if (isEmpty) line?.addEventListener('focus', follow);
+    return () => {
+      observer.disconnect();
+      line?.removeEventListener('focus', follow);
+    };
+  }, [follow, isEmpty]);
 
   const onScroll = () => {
     const element = box.current;

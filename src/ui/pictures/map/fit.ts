@@ -15,8 +15,8 @@ const zooms = [2.4, 2, 1.7, 1.45, 1.3, 1.15];
 const columnWidth = 215;
 const minWidth = 440;
 const cardLineHeight = 44;
-/** The height that must be left for rows, for the machines to be roomy and to be magnified. */
-const rowsRoom = { roomy: 6 * usualRowHeight, magnified: 9 * usualRowHeight };
+/** The height that must be left for rows, for the machines to be whole, to be roomy and to be magnified. */
+const rowsRoom = { least: 110, roomy: 6 * usualRowHeight, magnified: 9 * usualRowHeight };
 /** Leaves room for an outline around the outermost machines. */
 export const margin = 3;
 
@@ -45,6 +45,8 @@ export interface FitOptions {
   readonly isComposed?: boolean;
   /** A layer's taller rows scroll, so that choosing it doesn't move the machines. */
   readonly scrollsLayers?: boolean;
+  /** Pods matter more than components, which isn't so in a lesson or an embed. */
+  readonly mayOmit?: boolean;
   /** What this fit has folded stays folded. */
   readonly current?: Fit | undefined;
 }
@@ -141,9 +143,20 @@ function fold(content: MapContent, size: Size, full: Fit, options: FitOptions): 
   return staysOpen || (isComposed ? all : least) <= room ? second : { ...second, ...lean };
 }
 
+/** If even a folded control plane leaves no room for a few rows, the lane goes, and then the agents. */
+function omitForRows(content: MapContent, size: Size, fit: Fit): Fit {
+  if (fit.controlPlane !== 'folded') return fit;
+
+  const bare = { ...content, rows: [], details: undefined, hasVisitors: true };
+  const fits: readonly Fit[] = [fit, { ...fit, omits: 'lane' }];
+  const roomy = fits.find((each) => measureRows(bare, size, each).room >= rowsRoom.least);
+  return roomy ?? { ...fit, omits: 'lane-and-agents' };
+}
+
 /** How to draw the map in a pane of `size` CSS pixels. Rows that still don't fit will scroll. */
 export function chooseFit(content: MapContent, size: Size, options: FitOptions = {}): Fit {
-  const fit = fold(content, size, chooseSize(content, size, options), options);
+  const folded = fold(content, size, chooseSize(content, size, options), options);
+  const fit = options.mayOmit === true ? omitForRows(content, size, folded) : folded;
   if (options.isComposed !== true || content.focus.only === undefined)
     return { ...fit, minRowsHeight: Infinity };
 

@@ -36,7 +36,11 @@ const withRole = ({ machines, focus }: MapContent, role: MachineRecord['role']) 
     .filter(({ name }) => focus.narrowed?.hiddenMachines.includes(name) !== true)
     .sort((a, b) => a.zone.localeCompare(b.zone) || a.slot - b.slot);
 
-function layoutTop(content: MapContent, frame: Frame, { controlPlane }: Fit): ControlPlaneBand {
+function layoutTop(
+  content: MapContent,
+  frame: Frame,
+  { controlPlane, omits }: Fit,
+): ControlPlaneBand {
   const { focus } = content;
   const [masters, etcdMachines] = [withRole(content, 'master'), withRole(content, 'etcd')];
   const [first] = masters;
@@ -48,7 +52,8 @@ function layoutTop(content: MapContent, frame: Frame, { controlPlane }: Fit): Co
   const folded = controlPlane === 'folded' ? layoutFolded(masters, etcdMachines, frame) : undefined;
   const isShown = (program: string) => showsComponent(focus, program);
   const band = folded ?? layoutControlPlane(masters, etcdMachines, frame, controlPlane, isShown);
-  return isShown('kubectl') || shows(focus, 'agents') ? band : { ...band, exits: [] };
+  const hasLane = omits === undefined && (isShown('kubectl') || shows(focus, 'agents'));
+  return hasLane ? band : { ...band, exits: [] };
 }
 
 /** A master gets a column too if it runs one of the user's pods, or a system pod that they have opened. */
@@ -82,7 +87,8 @@ function merge<Part extends Band>(bands: readonly Part[]): Band {
   };
 }
 
-function laneHeight({ height, exits }: ControlPlaneBand, { controlPlane }: Fit): number {
+function laneHeight({ height, exits }: ControlPlaneBand, { controlPlane, omits }: Fit): number {
+  if (omits !== undefined) return 12;
   if (exits.length === 0) return height === 0 ? 16 : 22;
   if (controlPlane === 'roomy') return 52;
   return exits.length > 1 ? 46 : 40;
@@ -133,7 +139,7 @@ function placeButtons(
   return {
     controlPlane: hasRoom ? { x: 0, y: box.y, w, h } : undefined,
     layer: isWhole ? { x: 0, y: column.y, w: Math.min(w - 2, 140), h: 26 } : undefined,
-    system: isWhole ? { x: 0, y: column.well.y + 1, w, h: 19 } : undefined,
+    system: isWhole && column.hasAgents ? { x: 0, y: column.well.y + 1, w, h: 19 } : undefined,
     addWorker:
       canAddWorker && last
         ? { x: right(last) + 4, y: last.y, w: addWorkerWidth, h: 32 }
@@ -176,6 +182,9 @@ function withoutHiddenReserve(rows: readonly PlacedRow[], endY: number): readonl
   return rows.filter(({ row }) => row.namespace !== last.row.namespace);
 }
 
+const agentsFormOf = ({ focus }: MapContent, { agents, omits }: Fit) =>
+  shows(focus, 'agents') && omits !== 'lane-and-agents' ? agents : undefined;
+
 /** The layout is as wide as `room`. It is taller only if the rows would get next to no space. */
 export function layoutMap(content: MapContent, room: Size, fit: Fit): MapLayout {
   const { side } = fit;
@@ -193,7 +202,7 @@ export function layoutMap(content: MapContent, room: Size, fit: Fit): MapLayout 
     return layoutWithoutNodes(content, frame, top, fit);
 
   const notes = nodeNotesOf(places, side, content);
-  const form = shows(content.focus, 'agents') ? fit.agents : undefined;
+  const form = agentsFormOf(content, fit);
   // The shared column has its machines' squares where the others have their agents.
   const squaresHeight = form === undefined && places.at(-1)?.kind === 'shared' ? 24 : 0;
   const notesHeight = Math.max(squaresHeight, ...notes.map(({ h }) => h + 4));

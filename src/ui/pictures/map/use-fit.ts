@@ -40,7 +40,8 @@ export function useLayoutFor(content: MapContent, size: Size, scale: number): Ma
     ({ phase, lesson }) => phase !== 'list' && (lesson?.task ?? lesson?.incident) === undefined,
   );
   const scrollsLayers = usePage().can.captureWheel && !isComposed;
-  const options = { scale, needsControlPlane, isComposed, scrollsLayers };
+  const mayOmit = useLesson(({ phase }) => phase === 'list') && scrollsLayers;
+  const options = { scale, needsControlPlane, isComposed, scrollsLayers, mayOmit };
 
   const { machines, focus } = content;
   const pane = [size.width, size.height, scale, sideOf(content, size.width)];
