@@ -19,6 +19,7 @@ import { examMark } from '../store/lesson/lesson-state.ts';
 import type { Page } from '../store/page.ts';
 import { rememberTabs } from './remember-tabs.ts';
 import { followActivity } from '../store/activity/follow-activity.ts';
+import { FocusKeeper } from './keep-focus.ts';
 
 /**
  * Resolves once the first run has been requested, so that no user action can come first. `texts`
@@ -44,6 +45,7 @@ export function startPage(page: Page, texts: Promise<void>): Promise<void> {
   followActivity(page);
   pauseWhenUnattended(page);
   followSlowMotion(page);
+  page.part(FocusKeeper);
   page.apiProxy.join();
   openDroppedFiles(page);
   showHandedInReport(page);

@@ -115,6 +115,7 @@ interface StackProps {
 
 /** Mounts a tab when it's first shown. A lesson's card directs the picture, so it's always there. */
 export function TabStack({ tabs, front, isInPane }: StackProps) {
+  const say = useSay();
   const [mounted, setMounted] = useState<readonly Tab[]>(['card']);
   if (front !== undefined && !mounted.includes(front)) setMounted([...mounted, front]);
 
@@ -123,7 +124,13 @@ export function TabStack({ tabs, front, isInPane }: StackProps) {
       {tabs
         .filter((tab) => mounted.includes(tab))
         .map((tab) => (
-          <div key={tab} inert={tab !== front} data-tab-body={tab}>
+          <div
+            key={tab}
+            role="group"
+            aria-label={say(tabNames[tab]())}
+            inert={tab !== front}
+            data-tab-body={tab}
+          >
             <TabShownContext value={tab === front}>
               <TabBody tab={tab} isInPane={isInPane} />
             </TabShownContext>
