@@ -2,7 +2,8 @@
 import { createElement, lazy, useEffect } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
 import { listenToKeys } from './shortcuts.ts';
-import { Notices, Transcript } from './Notices.tsx';
+import { Announcer } from './Announcer.tsx';
+import { Notices } from './Notices.tsx';
 import { DesktopPage } from './frame/DesktopPage.tsx';
 import { PhonePage } from './frame/PhonePage.tsx';
 import { useIsWide } from '../design/wide.ts';
@@ -93,7 +94,7 @@ export function App() {
       )}
       {/* The desktop has a place of its own for them. */}
       {(!isWide || isAtLearn || embed !== undefined) && <Notices />}
-      <Transcript />
+      <Announcer />
     </>
   );
 }

@@ -157,7 +157,11 @@ function Words({ hasHint }: { readonly hasHint: boolean }) {
   if (current !== undefined) return <CaptionSentence text={say(current)} />;
   if (isTold) return null;
   if (wait !== undefined)
-    return <p className={css.sentence}>{say(describeWait(wait, scene.state))}</p>;
+    return (
+      <p className={css.sentence} data-spoken>
+        {say(describeWait(wait, scene.state))}
+      </p>
+    );
 
   // Activity has the result, unless this page has none or a lesson hides it.
   const isListed = can.showActivity && !isInLesson;
@@ -181,7 +185,7 @@ function Words({ hasHint }: { readonly hasHint: boolean }) {
 
 /** A long sentence is cut off after two lines, so it's also the title. */
 const CaptionSentence = ({ text }: { readonly text: string }) => (
-  <p className={css.sentence} title={text}>
+  <p className={css.sentence} title={text} data-spoken>
     <Marked text={text} />
   </p>
 );

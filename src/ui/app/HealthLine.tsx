@@ -27,8 +27,6 @@ export function HealthLine() {
       data-answered={health.answered}
       data-worst={problems[0]?.level}
       title={text}
-      // Announce problems to screen readers, but not every pod that becomes ready.
-      aria-live={health.state === 'looking' ? 'off' : 'polite'}
     >
       {problems.length === 0 ? (
         <p>{words}</p>

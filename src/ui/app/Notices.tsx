@@ -1,10 +1,9 @@
-// Short messages, and the transcript for screen readers.
-import { lazy, useEffect, useRef, useState } from 'react';
+// Short messages, warnings and offers.
+import { lazy } from 'react';
 import { X } from 'lucide-react';
 import { useTranslation } from '../i18n/translate.ts';
 import { Button, IconButton } from '../design/Button.tsx';
 import { Part } from '../design/Part.tsx';
-import { say } from '../i18n/say.ts';
 import { LinkNotice } from './LinkNotice.tsx';
 import { CopyNotice, IdleTailNotice, SilenceNotice, UnsavedNotice } from './SaveNotices.tsx';
 import { UpdateNotice } from './UpdateNotice.tsx';
@@ -56,48 +55,6 @@ function DownloadNotice() {
       <Button kind="primary" onClick={() => page.session.retryDownload()}>
         {t('failure.retry')}
       </Button>
-    </div>
-  );
-}
-
-const everyMs = 1500;
-/** Announces new moments to screen readers, at most once every second and a half. */
-export function Transcript() {
-  const page = usePage();
-  const { t } = useTranslation();
-  const [lines, setLines] = useState<readonly string[]>([]);
-  const seen = useRef(new Set<number>());
-  useEffect(() => {
-    const timer = setInterval(() => {
-      // A story announces its own steps. To find them it runs ahead of the reader, so announcing
-      // the moments on the way would give away what comes next.
-      const { isComing, openStory } = page.story.state;
-      if (isComing || openStory?.isAtEnd === false) return;
-
-      const run = page.run.state;
-      const spoken: string[] = [];
-      for (const moment of run.moments.slice(-12)) {
-        if (moment.atMs > run.nowMs || seen.current.has(moment.id)) continue;
-        seen.current.add(moment.id);
-        spoken.push(say(moment.sentence));
-      }
-
-      if (spoken.length > 0) setLines((old) => [...old, ...spoken.slice(-4)].slice(-40));
-    }, everyMs);
-
-    return () => clearInterval(timer);
-  }, [page]);
-
-  return (
-    <div
-      className="visually-hidden"
-      role="log"
-      aria-live="polite"
-      aria-label={t('transcript.label')}
-    >
-      {lines.map((line, at) => (
-        <p key={at}>{line}</p>
-      ))}
     </div>
   );
 }

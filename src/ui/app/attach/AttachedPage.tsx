@@ -17,6 +17,7 @@ import { ObjectCard } from './ObjectCard.tsx';
 import { Overview } from './Overview.tsx';
 import { useStoreState } from '../../store/store.ts';
 import { useStory, useView, usePage, useApps } from '../../store/use-page.ts';
+import { Announcer } from '../Announcer.tsx';
 import css from './attach.module.css';
 
 /** On a wide page, the story panel or the picture's tools overlay the bottom of the picture. */

@@ -135,7 +135,7 @@ export function OverviewTab({ id, record, sentence, overview, hasPictures }: Pro
 
   return (
     <>
-      <p className={css.sentence}>
+      <p className={css.sentence} data-summary>
         {owners.length > 0 ? <Owners owners={owners} /> : words(overview?.sentence ?? sentence)}
       </p>
       {!(closeUp && selfContained.includes(closeUp.name)) && (

@@ -214,7 +214,7 @@ function Sentence({
   const hasGap = isAtEnd ? isLong : sinceMs >= 1000;
   const gap = hasGap && t(isLong ? 'story.skipped' : 'story.after', { span: span(sinceMs) });
   return (
-    <div className={css.words} role="status" data-story-end={isAtEnd ? '' : undefined}>
+    <div className={css.words} data-story-end={isAtEnd ? '' : undefined}>
       <p className={css.sentence} data-long={text.length > longSentence} data-sentence>
         <Marked text={text} />
       </p>

@@ -32,6 +32,7 @@ import { useCamera } from './use-camera.ts';
 import { UnknownCalls } from './UnknownCalls.tsx';
 import { Wires } from './Wires.tsx';
 import { useApps, useStory, usePage } from '../../store/use-page.ts';
+import { asPlainFlow } from '../plain-flow.ts';
 import css from './apps.module.css';
 
 type ShapeNode = Node<{ readonly placed: PlacedNode }, 'shape'>;
@@ -275,6 +276,7 @@ export function AppsCanvas({
         }}
       >
         <ReactFlow
+          ref={asPlainFlow}
           {...passive}
           style={{ '--clip': clip } as CSSProperties}
           nodes={nodes}

@@ -88,6 +88,7 @@ export function Component({ machine, program, width, height }: ComponentProps) {
   const { tone, text } = partLook(process, on, etcd);
   const name = isControlPlane ? word(`part.${program}`) : program;
   const face = { program, name, process, tone, text, wait, hasPeers, width, height };
+  const state = say(tone === 'working' && process?.raft ? roles[process.raft.role]() : text);
   const hasTag = (light === 'lit' || tone === 'failing') && labelOf(face, say) === undefined;
 
   return (
@@ -107,8 +108,8 @@ export function Component({ machine, program, width, height }: ComponentProps) {
         data-light={light}
         data-acting={light === 'lit' || undefined}
         data-chosen={isChosen}
-        title={`${name}: ${say(text)}`}
-        aria-label={t('process.label', { name, machine, state: say(text) })}
+        title={`${name}: ${state}`}
+        aria-label={t('process.label', { name, machine, state })}
       >
         <Face {...face} />
       </button>

@@ -26,6 +26,7 @@ import type { Edge, MapLayout, Tile } from './plan.ts';
 import { RowWindow } from './RowWindow.tsx';
 import { useMapContent } from './use-content.ts';
 import { useLayoutFor } from './use-fit.ts';
+import { asPlainFlow } from '../plain-flow.ts';
 import css from './map.module.css';
 
 type ConnectionType = FlowEdge<
@@ -216,7 +217,7 @@ export function MapView(props: MapViewProps) {
       data-needs-height={neededHeight(layout, height)}
       data-layer={content.details?.layer ?? 'status'}
       aria-label={t('canvas.label')}
-      aria-roledescription={t('canvas.hint')}
+      aria-description={t('canvas.hint')}
       {...events}
       onClick={(event) => {
         const machine = /^machine:(.*)/.exec(elementIdOf(event.target) ?? '')?.[1];
@@ -230,6 +231,7 @@ export function MapView(props: MapViewProps) {
           <ReactFlowProvider initialNodes={nodes} initialEdges={edges} zIndexMode="manual">
             <div className={css.sheet} style={{ height: Math.max(height, layout.height * zoom) }}>
               <ReactFlow
+                ref={asPlainFlow}
                 nodes={nodes}
                 edges={edges}
                 nodeTypes={nodeTypes}
