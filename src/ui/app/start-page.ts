@@ -20,6 +20,7 @@ import type { Page } from '../store/page.ts';
 import { rememberTabs } from './remember-tabs.ts';
 import { followActivity } from '../store/activity/follow-activity.ts';
 import { FocusKeeper } from './keep-focus.ts';
+import { prefetchWhenIdle } from './prefetch.ts';
 
 /**
  * Resolves once the first run has been requested, so that no user action can come first. `texts`
@@ -51,6 +52,7 @@ export function startPage(page: Page, texts: Promise<void>): Promise<void> {
   showHandedInReport(page);
   addEventListener('storage', ({ key }) => page.lesson.storageChanged(key));
   page.errors.catch(page.part(OfflineCopy).resume());
+  page.errors.catch(prefetchWhenIdle(page));
   return started;
 }
 
