@@ -33,7 +33,7 @@ export function MachineStrip() {
   const kept = new Set(truncate(matters, limit, hasFailed).shown);
   const { shown, more } = truncate(cluster, limit, (machine) => kept.has(machine));
   return (
-    <ul className={css.strip} aria-label={t('canvas.label')}>
+    <ul className={css.strip} data-keeps-colors aria-label={t('canvas.label')}>
       {shown.map(({ name, role, on }) => {
         const trouble = failing.includes(name) ? 'notReady' : 'ready';
         const state = on ? trouble : 'off';
