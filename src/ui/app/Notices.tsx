@@ -8,6 +8,9 @@ import { LinkNotice } from './LinkNotice.tsx';
 import { CopyNotice, IdleTailNotice, SilenceNotice, UnsavedNotice } from './SaveNotices.tsx';
 import { UpdateNotice } from './UpdateNotice.tsx';
 import { useNotices, usePage } from '../store/use-page.ts';
+import { updatedText } from '../design/load-error.ts';
+import { useIsOutdated } from '../design/use-is-outdated.ts';
+import { say } from '../i18n/say.ts';
 import css from './notices.module.css';
 
 const QuestionDialog = lazy(() => import('./QuestionDialog.tsx'));
@@ -48,12 +51,16 @@ function DownloadNotice() {
   const page = usePage();
   const { t } = useTranslation();
   const hasFailed = useNotices((state) => state.hasDownloadFailed);
+  const isOutdated = useIsOutdated(hasFailed);
   if (!hasFailed) return null;
   return (
     <div className={css.notice} data-kept="download">
-      <span>{t('notice.noTools')}</span>
-      <Button kind="primary" onClick={() => page.session.retryDownload()}>
-        {t('failure.retry')}
+      <span>{isOutdated ? say(updatedText()) : t('notice.noTools')}</span>
+      <Button
+        kind="primary"
+        onClick={() => (isOutdated ? location.reload() : page.session.retryDownload())}
+      >
+        {t(isOutdated ? 'failure.reload' : 'failure.retry')}
       </Button>
     </div>
   );

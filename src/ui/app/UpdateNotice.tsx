@@ -1,18 +1,21 @@
-// Notifies the user that a newer build has been downloaded. The page never reloads on its own in
+// Notifies the user that there is a newer build. The page never reloads on its own in
 // the middle of a lesson.
 import { useTranslation } from '../i18n/translate.ts';
 import { Button } from '../design/Button.tsx';
 import { useNotices, usePage } from '../store/use-page.ts';
+import { updatedText } from '../design/load-error.ts';
+import { useSay } from '../i18n/say.ts';
 import css from './notices.module.css';
 
 export function UpdateNotice() {
   const page = usePage();
   const { t } = useTranslation('panels');
+  const say = useSay();
   const update = useNotices((state) => state.update);
   if (update === undefined) return null;
   return (
     <div className={css.notice} data-update>
-      <span>{t('offline.waiting')}</span>
+      <span>{say(updatedText())}</span>
       <Button kind="primary" onClick={update}>
         {t('offline.reload')}
       </Button>

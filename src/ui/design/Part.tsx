@@ -6,7 +6,9 @@ import { createPortal } from 'react-dom';
 import { useTranslation } from '../i18n/translate.ts';
 import type texts from '../i18n/en/ui.json';
 import { Button } from './Button.tsx';
-import { isLoadError } from './load-error.ts';
+import { useSay } from '../i18n/say.ts';
+import { isLoadError, updatedText } from './load-error.ts';
+import { useIsOutdated } from './use-is-outdated.ts';
 import css from './part.module.css';
 
 interface PartProps {
@@ -43,13 +45,16 @@ interface FailureProps extends Pick<PartProps, 'name' | 'close'> {
 /** Shows which part failed and why. */
 export function Failure({ name, close, error, retry }: FailureProps) {
   const { t } = useTranslation();
+  const say = useSay();
   const part = t(`failure.parts.${name}`);
   // Chromium caches a failed import(), and Vite caches a failed style sheet, so retrying requires a
   // reload.
   const needsReload = isLoadError(error);
+  const isOutdated = useIsOutdated(needsReload);
+  const cause = t(needsReload ? 'failure.notLoaded' : 'failure.crashed', { part });
   const failure = (
     <div className={css.failure} role="alert" data-failed={name} data-floats={close !== undefined}>
-      <p>{t(needsReload ? 'failure.notLoaded' : 'failure.crashed', { part })}</p>
+      <p>{isOutdated ? say(updatedText()) : cause}</p>
       {!needsReload && <code>{String(error)}</code>}
       <div className={css.buttons}>
         <Button kind="primary" onClick={needsReload ? () => location.reload() : retry}>

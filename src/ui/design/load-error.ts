@@ -1,4 +1,5 @@
-// Distinguishes a script that failed to download from one that has a bug.
+// Distinguishes a script that failed to download from one that has a bug, and finds out why.
+import { defineText } from '#actions/text.ts';
 
 /**
  * The error messages of Chromium, Firefox and Safari for a failed `import()`, and Vite's for a
@@ -10,3 +11,25 @@ const loadMessages =
 /** Whether the error indicates that one of the page's chunks couldn't be fetched. */
 export const isLoadError = (error: unknown): boolean =>
   error instanceof Error && loadMessages.test(error.message);
+
+export const updatedText = defineText('failure.updated', {
+  en: 'Terrarium was updated. Reload to continue with your work.',
+  ko: 'Terrarium이 업데이트됐어요. 새로고침하면 하던 작업을 이어 갈 수 있어요.',
+});
+
+const entryOf = (page: Document) =>
+  page.querySelector('script[type="module"][src]')?.getAttribute('src');
+
+/** Whether the host serves another build by now, whose files have other names. False if it can't be reached. */
+export async function isOutdated(): Promise<boolean> {
+  try {
+    const response = await fetch(location.pathname, {
+      cache: 'reload',
+      signal: AbortSignal.timeout(5000),
+    });
+    const entry = entryOf(new DOMParser().parseFromString(await response.text(), 'text/html'));
+    return response.ok && entry !== undefined && entry !== entryOf(document);
+  } catch {
+    return false;
+  }
+}

@@ -1,6 +1,6 @@
 // Handles unexpected errors. `design/Part.tsx` handles rendering errors.
 import { t } from '../i18n/translate.ts';
-import { isLoadError } from '../design/load-error.ts';
+import { isLoadError, isOutdated } from '../design/load-error.ts';
 import type { NoticeStore } from './frame/notices.ts';
 
 /** The message of any thrown value. */
@@ -27,9 +27,16 @@ export class ErrorReporter {
     // The console and browser tests still see it as an uncaught error.
     reportError(error);
 
-    const text = isLoadError(error)
-      ? t('failure.actionNotLoaded')
-      : t('failure.action', { message: messageOf(error) });
+    if (isLoadError(error)) this.catch(this.explainLoadError());
+    else this.show(t('failure.action', { message: messageOf(error) }));
+  }
+
+  private async explainLoadError(): Promise<void> {
+    if (await isOutdated()) this.notices.offerUpdate(() => location.reload());
+    else this.show(t('failure.actionNotLoaded'));
+  }
+
+  private show(text: string): void {
     if (!this.notices.state.messages.some((message) => message.text === text))
       this.notices.showProblem(text);
   }
