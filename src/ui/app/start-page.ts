@@ -5,7 +5,7 @@ import { shop, startsEmpty } from '../store/start/first-visit.ts';
 import { importCluster } from '../panels/clusters/cluster-file.ts';
 import { linkedRun, openingRun } from '../store/start/opening.ts';
 import { OfflineCopy } from '../store/start/offline.ts';
-import { pauseWhenUnattended } from '../store/player/unattended.ts';
+import { pauseWhenUnattended, restDotsWhenUntouched } from '../store/player/unattended.ts';
 import { followSlowMotion } from '../store/player/controls.ts';
 import { startRun } from '../store/start/boot.ts';
 import { hasCoreToSpare, showFirstScene, showOpening } from '../store/start/first-scene.ts';
@@ -45,6 +45,7 @@ export function startPage(page: Page, texts: Promise<void>): Promise<void> {
   rememberTabs(page, isReload());
   followActivity(page);
   pauseWhenUnattended(page);
+  restDotsWhenUntouched(page);
   followSlowMotion(page);
   page.part(FocusKeeper);
   page.apiProxy.join();

@@ -21,6 +21,8 @@ const notableSkipMs = 10_000;
 
 type DotListener = (dots: readonly Dot[]) => void;
 
+const hasFailed = (dot: Dot): boolean => Boolean(dot.kind === 'call' ? dot.failure : dot.lost);
+
 interface Dependencies {
   readonly activity: ActivityStore;
   readonly notices: NoticeStore;
@@ -41,6 +43,7 @@ export class Presentation {
   private animationFrame = 0;
   private lastApplyMs = 0;
   private isOnScreen = true;
+  private isResting = false;
 
   constructor({ activity, notices, run, scene, story }: Dependencies) {
     this.activity = activity;
@@ -65,7 +68,13 @@ export class Presentation {
     return !document.hidden && this.isOnScreen;
   }
 
-  showDots(dots: readonly Dot[]): void {
+  /** While it's resting, the map draws only the dots of what fails. */
+  setResting(isResting: boolean): void {
+    this.isResting = isResting;
+  }
+
+  showDots(all: readonly Dot[]): void {
+    const dots = this.isResting ? all.filter(hasFailed) : all;
     if (dots.length > 0 && this.isSeen) for (const listener of this.dotListeners) listener(dots);
   }
 

@@ -3,6 +3,22 @@
 import type { Page } from '../page.ts';
 
 const maxIdleMinutes = 20;
+const restAfterMs = 3 * 60_000;
+const inputTypes = ['pointermove', 'pointerdown', 'keydown', 'wheel'];
+
+/** Call once. Drawing the routine dots takes most of an idle page's CPU. A class watches without touching. */
+export function restDotsWhenUntouched({ presentation, view }: Page): void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const wake = (): void => {
+    presentation.setResting(false);
+    clearTimeout(timer);
+    timer = setTimeout(() => presentation.setResting(!view.state.isProjector), restAfterMs);
+  };
+
+  for (const type of [...inputTypes, 'visibilitychange'])
+    addEventListener(type, wake, { capture: true, passive: true });
+  wake();
+}
 
 /** Call once. The cluster resumes when the user returns. */
 export function pauseWhenUnattended(page: Page): void {
@@ -27,8 +43,7 @@ export function pauseWhenUnattended(page: Page): void {
   document.addEventListener('visibilitychange', () => (document.hidden ? leave() : arrive()));
   document.addEventListener('visibilitychange', reportVisibility);
   page.session.onRestart(reportVisibility);
-  for (const type of ['pointermove', 'pointerdown', 'keydown', 'wheel'])
-    addEventListener(type, arrive, { capture: true, passive: true });
+  for (const type of inputTypes) addEventListener(type, arrive, { capture: true, passive: true });
   setInterval(() => {
     if (++quietMinutes >= maxIdleMinutes) leave();
   }, 60_000);
