@@ -224,6 +224,7 @@ export class Session {
       const before = live.scene.trace.last;
       const { event, atMs } = live.perform(command);
       this.player.noteCommand();
+      this.spare?.keepUndone(undefined);
       this.refillSpare(live);
       this.send({ kind: 'accepted', id, event, atMs });
       if (startsStory) this.tell(event);
@@ -400,31 +401,44 @@ export class Session {
    * part is restored.
    */
   private undo(): void {
-    const run = this.player.live?.run;
-    if (run === undefined) return;
+    const { live } = this.player;
+    if (live === undefined) return;
 
-    const before = beforeLastInput(run);
+    const before = beforeLastInput(live.run);
     const fork = this.forks.at(-1);
     if (fork !== undefined && (before?.run.inputs.length ?? 0) <= fork.shared)
       return this.begin(fork.run, fork.endMs, { ...keepsOldRun, then: () => this.forks.pop() });
 
-    if (before !== undefined) this.begin(before.run, before.atMs, keepsOldRun);
+    if (before !== undefined)
+      this.begin(before.run, before.atMs, {
+        ...keepsOldRun,
+        then: () => this.spare?.keepUndone(live),
+      });
   }
 
   private redo({ inputs, untilMs }: Control & { readonly control: 'redo' }): void {
-    const run = this.player.live?.run;
-    if (run !== undefined) this.begin({ ...run, inputs }, untilMs, keepsOldRun);
+    const { live } = this.player;
+    if (live === undefined) return;
+
+    // The undone world may be a little past `untilMs`, which the page notes only every few seconds.
+    const run = { ...live.run, inputs };
+    this.begin(run, untilMs, keepsOldRun, this.spare?.takeUndone(run));
   }
 
   // ------------------------------------------------------------ switching runs
 
   /** Opens a run and replays it up to `untilMs`. The page keeps showing the old run until then. */
-  private begin(given: Run, untilMs: number, hooks: ReplayHooks): void {
+  private begin(given: Run, untilMs: number, hooks: ReplayHooks, world?: LiveRun): void {
     this.player.jump({ to: 'rebuilding' });
 
     const run = { ...given, version: protocolVersion };
-    const live = this.spare?.take(run, untilMs) ?? new LiveRun(this.open, run);
-    this.replay = { ...hooks, live, untilMs, progress: new ReplayProgress() };
+    const live = world ?? this.spare?.take(run, untilMs) ?? new LiveRun(this.open, run);
+    this.replay = {
+      ...hooks,
+      live,
+      untilMs: Math.max(untilMs, world?.nowMs ?? 0),
+      progress: new ReplayProgress(),
+    };
     if (untilMs <= 0) this.endReplay(this.replay);
   }
 

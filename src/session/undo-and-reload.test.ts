@@ -102,6 +102,32 @@ describe('the spare worlds', () => {
     expect(tab.worlds).toHaveLength(3);
   });
 
+  it('keep the undone world for a Redo, in the place of one of them', () => {
+    const tab = new Tab({ keepsSpare: true });
+    for (const command of [web, visitors, power(false)]) {
+      tab.driver.command(command);
+      tab.read(20);
+    }
+
+    tab.letSparesCatchUp();
+
+    const { run, hash, work, nowMs } = tab;
+    const worlds = tab.worlds.length;
+    tab.undo();
+    tab.letSparesCatchUp();
+
+    // The page has copies of the inputs, and an older time.
+    const redo = {
+      control: 'redo',
+      inputs: structuredClone(run.inputs),
+      untilMs: nowMs - 3000,
+    } as const;
+    expect(tab.stepsOf(() => tab.driver.control(redo))).toBe(0);
+    expect(tab.worlds).toHaveLength(worlds);
+    expect(tab.hash).toBe(hash);
+    expect(tab.work).toEqual(work);
+  });
+
   it('rest while the tab is hidden', () => {
     const tab = new Tab({ keepsSpare: true });
     tab.driver.command(web);

@@ -219,13 +219,16 @@ export class RecordedRun {
 
 /**
  * Two worlds share their command objects, except that each drops the unread body of a request
- * independently.
+ * independently. A Redo brings the page's copies.
  */
 function isSameInput({ atMs, command }: RecordedInput, other: RecordedInput | undefined): boolean {
   if (other?.atMs !== atMs) return false;
   return (
     other.command === command ||
-    (command.do === 'request' && other.command.do === 'request' && other.command.id === command.id)
+    (command.do === 'request' &&
+      other.command.do === 'request' &&
+      other.command.id === command.id) ||
+    JSON.stringify(other.command) === JSON.stringify(command)
   );
 }
 

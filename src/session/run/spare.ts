@@ -43,6 +43,8 @@ export class Spares {
   private live: LiveRun | undefined;
   /** A world is created when it first gets time. */
   private spares: (Stop & { world: LiveRun | undefined })[] = [];
+  /** The world that the last Undo left. It takes the place of one spare, until the next input. */
+  private undone: LiveRun | undefined;
   /** The `presentMs` for which the stops were chosen. Undefined after an input. */
   private plannedMs: number | undefined;
 
@@ -50,6 +52,10 @@ export class Spares {
 
   private get presentMs(): number | undefined {
     return this.live && Math.floor(this.live.nowMs / stepMs) * stepMs;
+  }
+
+  private get maxSpares(): number {
+    return this.undone === undefined ? 2 : 1;
   }
 
   private get firstBehind() {
@@ -68,14 +74,31 @@ export class Spares {
     this.plannedMs = undefined;
   }
 
+  /** Keeps the world that an Undo has left, for a Redo. Undefined drops it. */
+  keepUndone(world: LiveRun | undefined): void {
+    this.undone = world;
+    this.spares = this.spares.slice(0, this.maxSpares);
+  }
+
+  /** Gives up the undone world, if it has exactly these inputs. */
+  takeUndone({ inputs }: Run): LiveRun | undefined {
+    const { undone } = this;
+    this.undone = undefined;
+    return undone?.run.inputs.length === inputs.length && undone.continueWith(inputs)
+      ? undone
+      : undefined;
+  }
+
   work(shouldStop: () => boolean): void {
     const { live, presentMs = 0 } = this;
     if (live !== undefined && this.plannedMs !== presentMs) {
       this.plannedMs = presentMs;
-      this.spares = chooseStops(live.run, presentMs).map((stop) => ({
-        ...stop,
-        world: this.take(stop.run, stop.atMs),
-      }));
+      this.spares = chooseStops(live.run, presentMs)
+        .slice(0, this.maxSpares)
+        .map((stop) => ({
+          ...stop,
+          world: this.take(stop.run, stop.atMs),
+        }));
     }
 
     const spare = this.firstBehind;
