@@ -62,6 +62,7 @@ export function AttachedPage() {
         <StoryPanel controls="inside" isSmall />
         <SceneCaption />
       </div>
+      <Announcer />
       {dialog === 'copy' && <CopyDialog />}
       {dialog === 'apply' && <ApplyDialog />}
       {typeof dialog === 'object' && <ChangeDialog change={dialog} />}
