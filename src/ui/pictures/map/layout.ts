@@ -49,7 +49,11 @@ function layoutTop(
   if (first.provider !== undefined && !focus.subject.includes(controlPlaneId))
     return layoutManaged(masters, frame);
 
-  const folded = controlPlane === 'folded' ? layoutFolded(masters, etcdMachines, frame) : undefined;
+  // A pane that is both low and narrow gives the masters their heading's width, rather than unfold them.
+  const sides = omits === undefined ? [frame.side] : [frame.side, 0];
+  const folded = (controlPlane === 'folded' ? sides : [])
+    .map((side) => layoutFolded(masters, etcdMachines, { ...frame, side }))
+    .find((each) => each !== undefined);
   const isShown = (program: string) => showsComponent(focus, program);
   const band = folded ?? layoutControlPlane(masters, etcdMachines, frame, controlPlane, isShown);
   const hasLane = omits === undefined && (isShown('kubectl') || shows(focus, 'agents'));
