@@ -159,6 +159,14 @@ describe('the idle tail', () => {
     ['a fault', power(false)],
     ['a running command', line('sleep 9999')],
     ['output', line('(sleep 200; echo late) &')],
+    ['an unfinished Job', line('kubectl create job a --image=busybox -- sleep 600')],
+    ['a pod that runs once', line('kubectl run a --image=busybox --restart=Never -- sleep 600')],
+    [
+      'an init container',
+      line(
+        `kubectl run a --image=nginx --overrides='{"spec":{"initContainers":[{"name":"i","image":"busybox","command":["sleep","600"]}]}}'`,
+      ),
+    ],
     ['failing requests', visitors],
     ['a pod that writes to a file', inPod('while sleep 60; do date >>/tmp/log; done')],
     [
@@ -176,6 +184,13 @@ describe('the idle tail', () => {
     tab.driver.command(command);
     tab.read(280);
     expect(tab.idleTail).toBeUndefined();
+  });
+
+  it('starts after a Job has finished', () => {
+    const tab = new Tab({ run: newRun('single') });
+    tab.driver.command(line('kubectl create job a --image=busybox -- true'));
+    tab.read(280);
+    expect(tab.idleTail).toBeDefined();
   });
 
   it('includes neither a skip nor the way to a link’s moment', () => {

@@ -4,6 +4,8 @@ import { Infrastructure } from '#scene/view/infrastructure.ts';
 import type { IdleTail } from '../answers.ts';
 import { computeDigest } from '../links/digest.ts';
 import type { LiveRun } from './live-run.ts';
+import { isConditionTrue } from '#api/meta/conditions.ts';
+import { catalogAt } from '#scene/view/catalog.ts';
 
 /** A story gets its result only after the cluster has been quiet for a while. */
 const settlingMs = 30_000;
@@ -15,7 +17,31 @@ function isFaultOrCountdown(record: SceneRecord): boolean {
   return record.table === 'node' && (record.ready !== 'True' || record.pressure !== undefined);
 }
 
-/** Undefined if the tail is short, or during a fault, a countdown or a command. */
+/** A Job or an init container may work for a long time without a sign, and would have to start again. */
+function hasUnfinishedWork({ scene, nowMs, world }: LiveRun): boolean {
+  const catalog = catalogAt(scene.keys, nowMs, world.epochMs);
+  const hasJob = catalog
+    .list('Job')
+    .some(
+      ({ object: { status } }) =>
+        !['Complete', 'Failed', 'Suspended'].some((type) =>
+          isConditionTrue(status?.conditions, type),
+        ),
+    );
+
+  return (
+    hasJob ||
+    catalog
+      .list('Pod')
+      .some(({ object: { spec, status } }) =>
+        status?.phase === 'Running'
+          ? spec?.restartPolicy !== 'Always'
+          : status?.initContainerStatuses?.some(({ state }) => state?.running !== undefined),
+      )
+  );
+}
+
+/** Undefined if the tail is short, or during a fault, a countdown, a command or a Job. */
 export function findIdleTail(live: LiveRun): IdleTail | undefined {
   const { scene, terminals, nowMs } = live;
   const activeMs = Math.max(
@@ -31,6 +57,8 @@ export function findIdleTail(live: LiveRun): IdleTail | undefined {
   const records = [...scene.store.recordsAt(nowMs)];
   if (records.some(isFaultOrCountdown) || new Infrastructure(records).outages.length > 0)
     return undefined;
+
+  if (hasUnfinishedWork(live)) return undefined;
 
   return { fromMs, digest: computeDigest(live, fromMs) };
 }
