@@ -223,6 +223,38 @@ it('has a sentence for every dot of an idle minute, an Apply and an election', (
   );
 });
 
+it("never shows a command's output, a log line or a database's traffic in a message", () => {
+  bench = new Workbench(newRun('single'));
+
+  const { trace } = bench.live.scene;
+  const run = (line: string, seconds: number) => {
+    bench.live.perform({ do: 'run', machine: 'laptop', line });
+    bench.wait(seconds);
+  };
+
+  run(
+    "kubectl run a --image=redis --env=KEY=hunter2; kubectl run b --image=busybox -- sh -c 'while sleep 1; do echo hunter2; done'",
+    40,
+  );
+
+  for (const line of [
+    'kubectl exec a -- printenv KEY',
+    "kubectl exec a -- sh -c 'redis-cli -h $(hostname -i) echo $KEY'",
+    'kubectl logs -f b',
+  ]) {
+    const first = trace.last;
+    run(line, 3);
+
+    const ids = Array.from({ length: trace.last - first }, (_, at) => first + at).filter((id) => {
+      const data = trace.event(id)?.data;
+      return data?.type === 'net.message' && JSON.stringify(data).includes('hunter2');
+    });
+    expect(ids, line).not.toEqual([]);
+    for (const id of ids)
+      expect(JSON.stringify(look(`message:${id}`)), line).not.toContain('hunter2');
+  }
+});
+
 it.each(['ha', 'external-etcd', 'eks'] as const)(
   'has a picture for each kind of thing in %s',
   (preset) => {

@@ -25,6 +25,7 @@ import {
 import { frameOf, readMessage, requestLines, type ReadMessage } from './read-message.ts';
 
 const texts = defineTexts('overview.message', {
+  data: { en: 'Data', ko: '데이터' },
   unknown: {
     en: '{{from, part, The}} sends this request to {{to, part, the}}.',
     ko: '{{from, part, 이}} {{to, part}}에 이 요청을 보내요.',
@@ -312,7 +313,7 @@ export function connectionOverview(sources: Sources, ends: Ends): Overview {
     .map(({ event, message, read, isBack, count }) => ({
       label: read
         ? messageLabels[read.kind]({ name: read.topic ?? '' })
-        : (requestLines(message)[0] ?? ''),
+        : (requestLines(message)[0] ?? texts.data()),
       note: `×${count}`,
       tone: message.lost || obstacle ? 'bad' : undefined,
       id: `message:${event.id}`,

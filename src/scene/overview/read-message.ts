@@ -138,6 +138,13 @@ const publicFields = [
   ['reason'],
 ];
 
+/** A stream's note may quote what it carries: a command's output, a log line or a database's reply. */
+function mayQuotePayload(message: MessageEvent): boolean {
+  const kind = frameOf(message)?.kind;
+  if (kind === 'data') return message.family !== 'etcd' && readMessage(message) === undefined;
+  return message.family === 'data' && kind !== 'response';
+}
+
 /** The plain request, with a few of its fields. */
 export function requestLines(message: MessageEvent): readonly string[] {
   const batch = raftMessagesOf(message.body);
@@ -145,7 +152,8 @@ export function requestLines(message: MessageEvent): readonly string[] {
     return batch.slice(0, 2).flatMap(({ type, term }) => [type, `  term: ${term}`]);
 
   const frame = frameOf(message);
-  if (frame?.kind !== 'request') return message.note === '' ? [] : [message.note];
+  if (frame?.kind !== 'request')
+    return message.note === '' || mayQuotePayload(message) ? [] : [message.note];
 
   const { method, path, body } = frame.request;
   const fields = publicFields.flatMap((field) => {
