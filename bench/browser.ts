@@ -40,12 +40,15 @@ export async function launch(): Promise<Browser> {
  * Starts a stopwatch for the CPU time of the browser's pages and their workers, in milliseconds.
  * Unlike wall time, it hardly grows on a busy machine. Chromium counts it in steps of 10 ms.
  */
-export async function startCpuWatch(browser: Browser): Promise<() => Promise<number>> {
+export async function startCpuWatch(
+  browser: Browser,
+  types = ['renderer'],
+): Promise<() => Promise<number>> {
   const session = await browser.newBrowserCDPSession();
   const readSeconds = async (): Promise<Map<number, number>> => {
     const { processInfo } = await session.send('SystemInfo.getProcessInfo');
-    const renderers = processInfo.filter(({ type }) => type === 'renderer');
-    return new Map(renderers.map(({ id, cpuTime }) => [id, cpuTime]));
+    const watched = processInfo.filter(({ type }) => types.includes(type));
+    return new Map(watched.map(({ id, cpuTime }) => [id, cpuTime]));
   };
 
   const before = await readSeconds();

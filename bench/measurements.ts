@@ -15,7 +15,13 @@ import { measurePage } from './page.ts';
 import { measureRaft } from './raft.ts';
 import { measureLearn } from './learn.ts';
 import { measureRecovery } from './recovery.ts';
-import { measureAfterReading, measureSpareFrames } from './after-reading.ts';
+import {
+  measureAfterReading,
+  measureRedo,
+  measureSpareFrames,
+  measureUndoAfterSkip,
+  measureUntouched,
+} from './after-reading.ts';
 import { measureReload } from './reload.ts';
 import { measureRollout } from './rollout.ts';
 import { measureEmbedStart, measureIdleDownload, measureSlowStart, measureStart } from './start.ts';
@@ -130,6 +136,24 @@ export const measurements: readonly Measurement[] = [
       'reloadAfterReadingMs',
     ],
     measure: measureAfterReading,
+  },
+  {
+    name: 'redo',
+    what: 'Undo at minute 20, and Redo right after it',
+    figures: ['redoItsUndoMs', 'redoMs'],
+    measure: measureRedo,
+  },
+  {
+    name: 'skip-undo',
+    what: 'a command and its Undo, 45 seconds after a jump to minute 30, and early',
+    figures: ['skipEarlyUndoMs', 'skipUndoMs'],
+    measure: measureUndoAfterSkip,
+  },
+  {
+    name: 'untouched',
+    what: "a first visit's CPU with software rendering, just before and after three minutes without input",
+    figures: ['untouchedEarlyPercent', 'untouchedPercent'],
+    measure: measureUntouched,
   },
   {
     name: 'spare-frames',
