@@ -519,9 +519,16 @@ export class Session {
       else {
         this.show(this.player.pass(passedMs), passedMs);
         if (this.trials.length > 0) this.workTrial();
-        else if (this.isSpareDue) this.spare?.work(this.player.createBudgetCheck(spareBudgetMs));
+        else if (this.isSpareDue) this.workSpare();
       }
     });
+  }
+
+  /** With the whole budget used, the worker doesn't rest between paints. At high speed, the page needs that rest. */
+  private workSpare(): void {
+    const { player, spare } = this;
+    const hurries = spare?.isFarBehind === true && player.clock.speed <= 1;
+    spare?.work(player.createBudgetCheck(hurries ? undefined : spareBudgetMs));
   }
 
   private workTrial(): void {

@@ -17,6 +17,7 @@ interface Stop {
 const readingMs = 60_000;
 /** It follows the present in steps of this length. */
 const stepMs = 2000;
+const farBehindMs = 180_000;
 
 /** Where an Undo goes. It also removes the files that the last command downloaded. */
 export function beforeLastInput(run: Run): Stop | undefined {
@@ -60,6 +61,12 @@ export class Spares {
 
   private get firstBehind() {
     return this.spares.find(({ world, atMs }) => world === undefined || world.nowMs < atMs);
+  }
+
+  /** Whether the most urgent spare has minutes to replay, as after a skip. */
+  get isFarBehind(): boolean {
+    const spare = this.firstBehind;
+    return spare !== undefined && spare.atMs - (spare.world?.nowMs ?? 0) > farBehindMs;
   }
 
   get hasWork(): boolean {
