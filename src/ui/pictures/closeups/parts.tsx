@@ -81,7 +81,6 @@ export function PodChip({ pod, note }: { readonly pod: PodTile; readonly note?: 
       style={usePodColor(pod)}
       data-state={pod.state}
       data-pod={pod.key}
-      translate="no"
       onPress={pressPod && (() => pressPod(pod))}
     >
       <b>{pod.name}</b>

@@ -151,7 +151,6 @@ function ServiceLine({ line, top, color }: LineProps & { readonly top: number })
       style={colored(color)}
       transform={`translate(0 ${-top})`}
       data-thing={services[0].id}
-      translate="no"
       data-empty={isEmpty}
       data-service={`${services[0].namespace}/${services[0].name}`}
     >
