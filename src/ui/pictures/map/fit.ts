@@ -16,7 +16,7 @@ const columnWidth = 215;
 const minWidth = 440;
 const cardLineHeight = 44;
 /** The height that must be left for rows, for the machines to be whole, to be roomy and to be magnified. */
-const rowsRoom = { least: 110, roomy: 6 * usualRowHeight, magnified: 9 * usualRowHeight };
+const rowsRoom = { least: 88, roomy: 6 * usualRowHeight, magnified: 9 * usualRowHeight };
 /** Leaves room for an outline around the outermost machines. */
 export const margin = 3;
 
