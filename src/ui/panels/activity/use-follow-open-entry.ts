@@ -2,6 +2,7 @@
 import { useLayoutEffect, useRef } from 'react';
 import type { EventId } from '../../store/types.ts';
 import { useStory } from '../../store/use-page.ts';
+import { shortHeight } from '../../design/wide.ts';
 
 /** In pixels. */
 const minLogHeight = 44;
@@ -18,12 +19,13 @@ function reveal(box: HTMLElement): void {
   if (entry === null) return;
 
   const step = entry.querySelector<HTMLElement>('[data-story]');
-  // The open entry's heading sticks to the top, above its lines.
-  const headHeight = entry.firstElementChild?.clientHeight ?? 0;
+  // The open entry's heading sticks to the top, above its lines, except on a short screen.
+  const isShort = innerHeight < shortHeight;
+  const headHeight = isShort ? 0 : (entry.firstElementChild?.clientHeight ?? 0);
   if (step !== null) fit(step, box.clientHeight - headHeight);
 
   // Where its heading leaves no room for two lines, the whole entry scrolls, from its outcome down.
-  const isCramped = step === null && headHeight + minLogHeight > box.clientHeight;
+  const isCramped = step === null && (isShort || headHeight + minLogHeight > box.clientHeight);
   entry.dataset['isCramped'] = String(isCramped);
   if (isCramped) return scrollTo(box, entry.offsetTop);
 
