@@ -3,6 +3,29 @@ import { withCluster } from '../store/start/address.ts';
 import type { ShownCluster } from '../store/saved/cluster-saver.ts';
 import type { Page } from '../store/page.ts';
 
+/** Learn adds one history entry, so that Back closes it. That entry is used again once it's `closed`. */
+interface Marks {
+  readonly visit?: string;
+  readonly learn?: 'open' | 'closed' | undefined;
+}
+
+const currentMarks = (): Marks => history.state ?? {};
+
+/** Visits are counted anew after a reload. */
+const visitOf = ({ visit }: ShownCluster): string => `${performance.timeOrigin} ${visit}`;
+
+function writeEntry(
+  how: 'pushState' | 'replaceState',
+  state: Marks,
+  url?: string | URL | null,
+): void {
+  try {
+    history[how](state, '', url);
+  } catch {
+    // Browsers limit the size and rate of history entries. The work is saved elsewhere.
+  }
+}
+
 /**
  * Use with `page.part(AddressBar)`. Each cluster switch adds a history entry that can restore it.
  */
@@ -17,6 +40,28 @@ export class AddressBar {
     page.saver.subscribe(({ shown }, before) => {
       if (shown !== undefined && shown !== before.shown) this.write(shown);
     });
+
+    // Leaving a lesson may pass through Learn, so only the result counts.
+    const followLearn = () => queueMicrotask(() => this.markLearn());
+    page.view.subscribe((now, before) => now.card !== before.card && followLearn());
+    page.lesson.subscribe((now, before) => now.phase !== before.phase && followLearn());
+  }
+
+  /** After Back or Forward between two entries of the cluster that is shown: where the user has arrived. */
+  get placeInVisit(): 'learn' | 'cluster' | undefined {
+    const { visit, learn } = currentMarks();
+    if (this.written === undefined || visit !== visitOf(this.written)) return undefined;
+    return learn === 'open' ? 'learn' : 'cluster';
+  }
+
+  private markLearn(): void {
+    const { lesson, view } = this.page;
+    if (this.arrivals > 0 || lesson.state.phase !== 'list') return;
+
+    const marks = currentMarks();
+    const learn = view.state.card === 'lessons' ? 'open' : 'closed';
+    if (marks.learn !== undefined) writeEntry('replaceState', { ...marks, learn });
+    else if (learn === 'open') writeEntry('pushState', { ...marks, learn });
   }
 
   /**
@@ -48,13 +93,12 @@ export class AddressBar {
     const changes = isNamed && (isNew || mustRestore || shown.address !== before.address);
     const url =
       changes && !this.keepsLink() ? withCluster(location.href, shown.address ?? '') : null;
-    const state = { target: shown.target, purpose: shown.purpose };
-    try {
-      if (isNew && !isArriving) history.pushState(state, '', url);
-      else history.replaceState(state, '', url);
-    } catch {
-      // Browsers limit the size and rate of history entries. The work is saved elsewhere.
-    }
+    const { learn } = currentMarks();
+    const { target, purpose } = shown;
+    const state = { target, purpose, visit: visitOf(shown), learn: isNew ? undefined : learn };
+
+    // A lesson that starts from Learn takes its entry.
+    writeEntry(isNew && !isArriving && learn !== 'open' ? 'pushState' : 'replaceState', state, url);
   }
 
   /**

@@ -87,6 +87,12 @@ const savedIn = (hash: string): string | undefined => /^#saved=([\d-]+)$/.exec(h
 
 /** Handles Back, Forward, and a link that is pasted into the address bar of the open page. */
 async function openEntry(page: Page, state: unknown): Promise<void> {
+  const place = page.part(AddressBar).placeInVisit;
+  if (place !== undefined && page.lesson.state.phase === 'list') {
+    const { openCourse, returnToWorkspace } = await import('../panels/lesson/lesson-store.ts');
+    return place === 'learn' ? openCourse(page) : returnToWorkspace(page);
+  }
+
   const { hash } = location;
   // A manifest in the URL is read only when the page loads.
   if (state === null && hash.startsWith('#yaml=')) return location.reload();
