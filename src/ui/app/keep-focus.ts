@@ -6,7 +6,8 @@ import type { Page } from '../store/page.ts';
 const temporary =
   '[role="dialog"], [role="menu"], [role="alert"], [data-tab-body="details"], [data-close-details], [data-card], [data-tab-body="card"]';
 /** Otherwise it stays in the nearest of these. Not on a button, which a second Enter would press. */
-const regions = '[role="dialog"], [data-tab-body], [data-card], [data-playhead], #cluster';
+const regions =
+  '[data-learn], [role="dialog"], [data-tab-body], [data-card], [data-playhead], #cluster';
 const card = '[data-card], [data-tab-body="card"]';
 
 /** A component that moves the focus by itself has done so by then. */
@@ -52,7 +53,6 @@ export class FocusKeeper {
       const isChosen = now.selected !== undefined && now.selected !== before.selected;
       if (isChosen && document.activeElement?.matches('[data-thing]') === true)
         this.open('[data-tab-body="details"]');
-      if (now.card === 'lessons' && before.card !== 'lessons') this.open(card);
     });
     page.lesson.subscribe((now, before) => {
       if (now.phase !== 'list' && before.phase === 'list') this.open(card);
@@ -103,6 +103,9 @@ export class FocusKeeper {
 
   private successorOf({ region, isTemporary }: Place): HTMLElement | undefined {
     if (region !== null && isUsable(region)) return region;
+
+    // Learn has replaced the top bar, so its button is a new element.
+    if (region?.matches('[data-learn]') === true) return find(card) ?? find('[data-lessons]');
 
     // A text field would open a phone's keyboard.
     const isTouch = matchMedia('(pointer: coarse)').matches;
