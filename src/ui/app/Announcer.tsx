@@ -11,7 +11,7 @@ const sources = [
   { source: '[data-inspector] :is(h2, [data-summary])', isAnswer: true },
   { source: '[data-entry] [data-outcome]', isAnswer: false },
   { source: '[data-health]:not([data-health="looking"])', isAnswer: false },
-  { source: '[data-caption] [data-spoken]', isAnswer: false },
+  { source: '[data-caption] [data-spoken]', isAnswer: false, recurs: true },
 ];
 
 function readScreen(): readonly Shown[] {

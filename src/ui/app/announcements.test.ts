@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Announcements } from './announcements.ts';
 
-const caption = (text: string) => ({ source: 'caption', text, isAnswer: false });
+const caption = (text: string) => ({ source: 'caption', text, isAnswer: false, recurs: true });
 const step = (text: string) => ({ source: 'step', text, isAnswer: true });
 
 test('a caption that is gone before its turn is dropped', () => {
@@ -13,11 +13,12 @@ test('a caption that is gone before its turn is dropped', () => {
 
 test('a countdown is spoken once for each machine', () => {
   const all = new Announcements();
-  const texts = ['w1 has 40 s', 'w1 has 9 s', 'w2 has 9 s'];
+  const texts = ['w1 has 40 s', 'w1 has 9 s', 'w2 has 9 s', 'w1 has 2 s'];
   expect(texts.map((text, at) => all.next([caption(text)], at * 10_000))).toEqual([
     texts[0],
     undefined,
     texts[2],
+    undefined,
   ]);
 });
 

@@ -6,11 +6,14 @@ export interface Shown {
   readonly text: string;
   /** The user has asked for it, so it doesn't wait for its turn. */
   readonly isAnswer: boolean;
+  /** It comes back between other sentences, as a countdown's caption does, and isn't news then. */
+  readonly recurs?: boolean;
 }
 
 /** About 240 words a minute. */
 const msPerCharacter = 40;
 const minGapMs = 2500;
+const memoryMs = 60_000;
 
 /** A countdown or a counter isn't news each time it moves. The digit in a name such as `w2` is. */
 const gistOf = ({ text, isAnswer }: Shown): string =>
@@ -18,6 +21,7 @@ const gistOf = ({ text, isAnswer }: Shown): string =>
 
 export class Announcements {
   private readonly spoken = new Map<string, string>();
+  private recent: readonly { readonly gist: string; readonly atMs: number }[] = [];
   private freeAtMs = 0;
 
   /**
@@ -29,10 +33,15 @@ export class Announcements {
       if (!shown.some((each) => each.source === source)) this.spoken.delete(source);
 
     const known = new Set(this.spoken.values());
-    const news = shown.find((each) => !known.has(gistOf(each)));
+    this.recent = this.recent.filter(({ atMs }) => nowMs - atMs < memoryMs);
+
+    const isRepeat = (each: Shown) =>
+      each.recurs === true && this.recent.some(({ gist }) => gist === gistOf(each));
+    const news = shown.find((each) => !known.has(gistOf(each)) && !isRepeat(each));
     if (news === undefined || (!news.isAnswer && nowMs < this.freeAtMs)) return undefined;
 
     this.spoken.set(news.source, gistOf(news));
+    this.recent = [...this.recent, { gist: gistOf(news), atMs: nowMs }];
     this.freeAtMs = nowMs + Math.max(minGapMs, news.text.length * msPerCharacter);
     return news.text;
   }
