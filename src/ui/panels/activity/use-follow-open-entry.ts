@@ -22,6 +22,7 @@ function reveal(box: HTMLElement): void {
   // The open entry's heading sticks to the top, above its lines, except on a short screen.
   const isShort = innerHeight < shortHeight;
   const headHeight = isShort ? 0 : (entry.firstElementChild?.clientHeight ?? 0);
+  box.style.setProperty('--head-height', `${headHeight}px`);
   if (step !== null) fit(step, box.clientHeight - headHeight);
 
   // Where its heading leaves no room for two lines, the whole entry scrolls, from its outcome down.
