@@ -384,7 +384,8 @@ export function paintFlat(hidesPicture = false): void {
 export const test = base.extend<{ terrarium: Terrarium }>({
   terrarium: async ({ page }, use, info) => {
     const terrarium = new Terrarium(page, info.project.name);
-    const checksLooks = /(map|screens|pictures|visits)\.spec/.test(info.file);
+    const checksLooks =
+      /(map|screens|pictures|visits)\.spec/.test(info.file) || info.title.includes('forced colors');
     if (!checksLooks) await page.addInitScript(paintFlat);
     await use(terrarium);
     expect(terrarium.foreign, 'the page asks no other host for anything').toEqual([]);

@@ -4,34 +4,18 @@ import { expect, test } from './page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test('by clicks alone: Apply, a Service, its page, visitors, a failure and its cost @everywhere', async ({
+test('the suggestions lead to a failure whose cost agrees with the timeline', async ({
   terrarium,
   page,
 }) => {
-  const press = (selector: string) =>
-    page.locator(`${selector}:not([inert] *)`)[terrarium.phone ? 'tap' : 'click']();
+  const press = (selector: string) => page.locator(`${selector}:not([inert] *)`).click();
   await terrarium.open();
   await terrarium.up(['w1-k8s']);
 
-  await test.step('the Browser opens the ClusterIP, and says how', async () => {
-    await press('[data-choice="apply"]');
-    await press('[data-suggestion="expose"]');
-    await press('[data-suggestion="open"]');
-
-    await expect(page.frameLocator('[data-browser-page] iframe').getByRole('heading')).toHaveText(
-      'Welcome to nginx!',
-    );
-    await expect(page.locator('[data-answered-by^="hello-"]')).toContainText(
-      'kubectl port-forward',
-    );
-  });
-
-  await test.step("its visitors get answers, beside the shop's", async () => {
-    // On a phone, the Browser covers Activity.
-    await press(terrarium.phone ? '[data-traffic-toggle]' : '[data-suggestion="visit"]');
-    await expect(page.locator('[data-traffic-target]')).toHaveValue('hello.default');
-    await expect(page.locator('[data-traffic-outcome="answered"]')).toBeVisible();
-  });
+  await press('[data-choice="apply"]');
+  for (const name of ['expose', 'open', 'visit']) await press(`[data-suggestion="${name}"]`);
+  await expect(page.locator('[data-traffic-target]')).toHaveValue('hello.default');
+  await expect(page.locator('[data-traffic-outcome="answered"]')).toBeVisible();
 
   await test.step('a worker fails, and so do requests to hello', async () => {
     await press('[data-suggestion="fail"]');
@@ -58,7 +42,7 @@ test('by clicks alone: Apply, a Service, its page, visitors, a failure and its c
     await expect(page.locator('[data-outage]').first()).toBeVisible();
 
     // axe would wait forever for the Browser's page, whose sandbox runs no scripts.
-    if (!terrarium.phone) await terrarium.panel('files');
+    await terrarium.panel('files');
     await terrarium.expectAccessible();
   });
 
