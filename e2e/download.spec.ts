@@ -1,5 +1,6 @@
 // What a first visit downloads, and what happens if the worker's second download fails (decision 5).
-import { statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { expect, test } from './page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
@@ -7,6 +8,45 @@ test.use({ storageState: { cookies: [], origins: [] } });
 const deferredCode = /deferred-modules-/;
 /** It was 1,333 kB before the live map, which was allowed another 50, and the timeline with Details 40. */
 const maxGzippedScriptBytes = 1_420_000;
+/** It was 750 kB when this was added. The lessons and tasks are about half of it. */
+const maxGzippedIdleBytes = 820_000;
+
+/** Runs in the page. */
+function saveData(): void {
+  Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
+}
+
+test('what loads when idle has a limit', async ({ terrarium, page }) => {
+  await terrarium.open();
+  await page.waitForFunction(() => performance.getEntriesByName('prefetch-end').length > 0);
+
+  const paths = await page.evaluate(() => {
+    const fromMs = performance.getEntriesByName('prefetch-start')[0]?.startTime ?? 0;
+    return performance
+      .getEntriesByType('resource')
+      .filter(({ name, startTime }) => startTime >= fromMs && /\.(js|css|json)$/.test(name))
+      .map(({ name }) => new URL(name).pathname);
+  });
+  const bytes = paths.reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0);
+  expect(bytes).toBeLessThan(maxGzippedIdleBytes);
+});
+
+test('nothing loads when idle in an embed, or if the browser saves data @long', async ({
+  terrarium,
+  page,
+}) => {
+  await page.clock.install();
+  for (const address of ['?embed=v1&start=now', '']) {
+    if (address === '') await page.addInitScript(saveData);
+
+    const urls: string[] = [];
+    page.on('request', (request) => urls.push(request.url()));
+    await terrarium.open(address);
+    await terrarium.up([]);
+    await page.clock.runFor(8000);
+    expect(urls.filter((url) => /own-faults|Annotator/.test(url))).toEqual([]);
+  }
+});
 
 test('with a core to spare, the worker gets its run before the first picture', async ({
   terrarium,
@@ -36,6 +76,7 @@ test('the first answer needs no deferred code, and a retry loses nothing', async
   const { page } = terrarium;
   const scripts = new Set<string>();
   let isOffline = true;
+  await page.addInitScript(saveData);
   await context.route(/\/assets\/.*\.js/, (route) => {
     const { pathname } = new URL(route.request().url());
     if (isOffline && deferredCode.test(pathname)) return route.abort();

@@ -36,6 +36,33 @@ test('a missing chunk of a tool or a dialog is named, and comes with the next tr
   await expect(page.locator('#terminal-line')).toBeVisible();
 });
 
+test('after a new deployment, the page says so, and a reload keeps the work @long', async ({
+  page,
+  terrarium,
+}) => {
+  await terrarium.open();
+  await terrarium.type('kubectl create namespace mine');
+  await expect(terrarium.terminal).toContainText('mine created');
+
+  await page.route(/\/assets\/(HelpDialog|manifest-items)-/, (route) =>
+    route.fulfill({ status: 404 }),
+  );
+  await page.route('/', (route) =>
+    route.fulfill({ body: '<script type="module" src="./assets/newer.js"></script>' }),
+  );
+  await page.locator('[data-file-menu]').hover();
+  await expect(page.locator('[data-update]')).toContainText('was updated');
+  expect(terrarium.errors.splice(0)).toEqual([expect.stringContaining('manifest-items')]);
+
+  await terrarium.menu(terrarium.t('page:top.help'));
+  await expect(page.locator('[data-failed="dialog"]')).toContainText('was updated');
+
+  await page.unrouteAll();
+  await Promise.all([page.waitForEvent('load'), terrarium.press('failure.reload')]);
+  await terrarium.panel('terminal');
+  await expect(terrarium.terminal).toContainText('mine created');
+});
+
 test('a tool that crashes shows the error, and starts again without a reload @long', async ({
   page,
   terrarium,
