@@ -16,7 +16,11 @@ export function followNotes({ address, lesson, view }: Page): void {
     const url = new URL(location.href);
     if (id === undefined) url.searchParams.delete('notes');
     else url.searchParams.set('notes', id);
-    history.replaceState(history.state, '', url);
+
+    // Inside Learn, Back returns to the course or to the previous notes.
+    const isNewPage =
+      id !== undefined && history.state?.learn === 'open' && url.href !== location.href;
+    history[isNewPage ? 'pushState' : 'replaceState'](history.state, '', url);
   };
 
   lesson.subscribe(write);

@@ -89,8 +89,12 @@ const savedIn = (hash: string): string | undefined => /^#saved=([\d-]+)$/.exec(h
 async function openEntry(page: Page, state: unknown): Promise<void> {
   const place = page.part(AddressBar).placeInVisit;
   if (place !== undefined && page.lesson.state.phase === 'list') {
-    const { openCourse, returnToWorkspace } = await import('../panels/lesson/lesson-store.ts');
-    return place === 'learn' ? openCourse(page) : returnToWorkspace(page);
+    const { openCourse, openNotes, returnToWorkspace } =
+      await import('../panels/lesson/lesson-store.ts');
+    if (place === 'cluster') return returnToWorkspace(page);
+
+    const id = new URLSearchParams(location.search).get('notes');
+    return id === null ? openCourse(page) : openNotes(page, { id });
   }
 
   const { hash } = location;
