@@ -1,6 +1,6 @@
 // The frame for a narrow or short window. A phone has the picture above one sheet, with the tabs at
 // the bottom, or beside it if it's on its side. An upright tablet has two panes below the picture.
-import { lazy, useRef } from 'react';
+import { lazy, useEffect, useRef } from 'react';
 import { useMediaQuery } from '../../design/media.ts';
 import { onDemand } from '../../design/on-demand.tsx';
 import { Part } from '../../design/Part.tsx';
@@ -136,6 +136,13 @@ function Phone({ tabs, front, stopTyping }: SheetProps & { readonly tabs: readon
   const { hasPicture, hasCloseUp, isCovered, hasCaption, choice, hasFailures } =
     useArrangement(front);
 
+  // Beside the picture, the tabs may not all fit.
+  const tabBar = useRef<HTMLElement>(null);
+  useEffect(() => {
+    const shown = tabBar.current?.querySelector<HTMLElement>(`[data-tab="${front}"]`);
+    if (shown) tabBar.current?.scrollTo(shown.offsetLeft - tabBar.current.clientWidth / 2, 0);
+  }, [front]);
+
   return (
     <>
       <main className={css.body}>
@@ -166,7 +173,7 @@ function Phone({ tabs, front, stopTyping }: SheetProps & { readonly tabs: readon
         {hasFailures && <FailureButtons />}
       </main>
       {(hasStory || !tabs.includes('card')) && <Player isCompact />}
-      <nav className={css.tabBar} aria-label={say(texts.tabs())}>
+      <nav ref={tabBar} className={css.tabBar} aria-label={say(texts.tabs())}>
         {tabs.map((tab) => (
           <TabButton key={tab} tab={tab} isShown={tab === front} />
         ))}
