@@ -24,6 +24,7 @@ const parts = [
   () => import('../pictures/timeline/TimelinePicture.tsx'),
   () => import('../panels/inspector/InspectorPanel.tsx'),
   () => import('../panels/etcd/EtcdPanel.tsx'),
+  () => import('../panels/editor/snippets.ts'),
   () => import('./QuestionDialog.tsx'),
   () => import('../panels/share/ShareDialog.tsx'),
   () => import('../panels/share/PostTab.tsx'),

@@ -9,6 +9,21 @@ export async function fetchStyleSheet(href: string): Promise<string> {
   return (await response.text()).replaceAll(/(?<=url\(["']?)\.\//g, () => new URL('.', href).href);
 }
 
+/** The link of a part that failed to load stays in the page, as Monaco's does offline. */
+function hasRules({ sheet }: HTMLLinkElement): boolean {
+  try {
+    return (sheet?.cssRules.length ?? 0) > 0;
+  } catch {
+    return false;
+  }
+}
+
+const textOf = (link: HTMLLinkElement): Promise<string> =>
+  fetchStyleSheet(link.href).catch((error: unknown) => {
+    if (hasRules(link)) throw error;
+    return '';
+  });
+
 /**
  * Adds the style sheets that the preview is missing; the page gains more as its lazy parts load.
  * Rejects if one is unavailable, because the picture would be wrong without it.
@@ -23,8 +38,7 @@ export async function copyStyles(preview: Document): Promise<void> {
   const copies = missing.map(async (sheet) => {
     const copy = preview.createElement('style');
     copy.dataset['source'] = sheet.outerHTML;
-    copy.textContent =
-      sheet instanceof HTMLLinkElement ? await fetchStyleSheet(sheet.href) : sheet.textContent;
+    copy.textContent = sheet instanceof HTMLLinkElement ? await textOf(sheet) : sheet.textContent;
 
     return copy;
   });
