@@ -117,6 +117,7 @@ export class FocusKeeper {
     const fronts = this.page.view.state.recent.map((tab) =>
       find(tab === 'card' ? card : `[data-tab-body="${tab}"]`),
     );
+
     return fronts.find((front) => front !== undefined);
   }
 }

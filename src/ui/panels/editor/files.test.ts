@@ -77,6 +77,7 @@ test('a streamed zip file may contain another archive', async () => {
     'app.jar': zipSync({ 'a.yaml': strToU8('inner') }),
     'a.yaml': strToU8('outer'),
   };
+
   for (const [name, bytes] of Object.entries(contents)) {
     const entry = new ZipPassThrough(name);
     zip.add(entry);

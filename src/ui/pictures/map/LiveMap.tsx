@@ -216,8 +216,7 @@ export function MapView(props: MapViewProps) {
       data-steady={isSteady}
       data-needs-height={neededHeight(layout, height)}
       data-layer={content.details?.layer ?? 'status'}
-      aria-label={t('canvas.label')}
-      aria-description={t('canvas.hint')}
+      aria-label={`${t('canvas.label')}. ${t('canvas.hint')}`}
       {...events}
       onClick={(event) => {
         const machine = /^machine:(.*)/.exec(elementIdOf(event.target) ?? '')?.[1];
