@@ -22,7 +22,7 @@ it('every relative link points to an existing file', () => {
 });
 
 const decisions = readdirSync('docs/decisions')
-  .filter((file) => file !== 'README.md')
+  .filter((file) => file.endsWith('.md') && file !== 'README.md')
   .map((file) => {
     const text = readFileSync(`docs/decisions/${file}`, 'utf8');
     const [, heading, title] = /^# (\d+)\. (.*)/.exec(text) ?? [];
