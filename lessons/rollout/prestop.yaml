@@ -3,6 +3,7 @@ kind: Deployment
 metadata:
   name: web
 spec:
+  selector: {matchLabels: {app: web}}
   template:
     spec:
       containers:
