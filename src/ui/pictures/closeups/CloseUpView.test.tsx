@@ -115,9 +115,16 @@ describe('write', () => {
 });
 
 it.each([
-  { ageMs: 2500, left: /^13\D/, isActive: 'true', gaps: 0 },
-  { ageMs: 16_000, left: /^0\D/, isActive: 'false', gaps: 1 },
-])('lease: $ageMs ms after the last renewal', ({ ageMs, left, isActive, gaps }) => {
+  {
+    ageMs: 2500,
+    left: /^13\D/,
+    isActive: 'true',
+    gaps: 0,
+    holder: 'leads',
+    arrows: ['accent', 'quiet'],
+  },
+  { ageMs: 16_000, left: /^0\D/, isActive: 'false', gaps: 1, holder: 'running', arrows: ['quiet'] },
+])('lease: $ageMs ms after the last renewal', ({ ageMs, left, isActive, gaps, holder, arrows }) => {
   const view = render({
     name: 'lease',
     program: 'kube-scheduler',
@@ -132,8 +139,8 @@ it.each([
       { ...running('m3'), believesItLeads: false },
     ],
   });
-  expect(view.data('state', '[data-candidate]')).toEqual(['frozen', 'leads', 'running']);
-  expect(view.data('tone', '[data-to]')).toEqual(['accent', 'quiet']);
+  expect(view.data('state', '[data-candidate]')).toEqual(['frozen', holder, 'running']);
+  expect(view.data('tone', '[data-to]')).toEqual(arrows);
   expect(view.texts('span[data-active]')[0]).toMatch(left);
   expect(view.data('active', 'div')).toEqual([isActive]);
   expect(view.count('[data-tone=bad]')).toBe(gaps);
@@ -172,7 +179,7 @@ describe('choice', () => {
     const view = render(model);
     expect(view.data('fits', 'span')).toEqual(['false', 'true', 'true']);
     expect(view.texts('li[data-fits=false]')[0]).toMatch(/^w3 \+6.*0\.3/);
-    expect(view.texts('b[data-shade]')).toEqual(['25', '70', '14']);
+    expect(view.texts('b[data-shade]')).toEqual(['', '70', '14']);
     expect(view.texts('[data-chosen=true]')).toEqual([expect.stringMatching(/^w2.*84$/)]);
   });
 

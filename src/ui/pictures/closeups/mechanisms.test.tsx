@@ -635,9 +635,9 @@ describe('clocks', () => {
   it('tells the loss of a node from the last heartbeat to the replacement', () =>
     expect(outline(model)).toMatchInlineSnapshot(`
       "0:00
-      50 seconds until a check marks w1 NotReady node-monitor-grace-period
+      50 seconds passed, so w1 was marked NotReady node-monitor-grace-period
       0:00
-      300 seconds until its pods are evicted tolerationSeconds
+      300 seconds passed, so its pods were evicted tolerationSeconds
       [left=23% width=61%]
       Heartbeats
       [tone=good left=10%] [tone=good left=12%] [tone=none left=12% width=78%] none none
@@ -671,7 +671,7 @@ describe('clocks', () => {
       [tone=good left=10%] [tone=good left=12%] [tone=none left=12% width=3%] [behind] none none
       Node w1
       web-a
-      [tone=pod left=0% width=12%] running running [tone=off left=12% width=3%] [behind] status unknown status unknown
+      [tone=pod left=0% width=12%] running running [tone=plain left=12% width=3%] [behind] status unknown status unknown
       Visitors none lost
       [left=10% width=2% height=100%]
       [tone=bad] [left=12%] heartbeats stop [tone=accent] [left=15%] now [left=0%] -1 min [left=12%] 0 min [left=24%] 1 min [left=36%] 2 min [left=48%] 3 min [left=60%] 4 min [left=72%] 5 min [left=84%] 6 min [left=96%] 7 min"
