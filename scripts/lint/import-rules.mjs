@@ -41,7 +41,10 @@ const modules = {
     protocol,
     '^src/session/(playback/(playhead|story-updates)|run/opening|copies/load-copy)\\.ts$',
   ],
-  scripted: [['actions', 'api', 'scene', 'session', 'lesson', 'tutorial']],
+  scripted: [
+    ['actions', 'api', 'scene', 'session', 'lesson', 'tutorial'],
+    '^src/wire/address\\.ts$',
+  ],
   worker: [['kernel', 'cluster', 'session', 'scripted']],
   ui: [
     ['actions', 'api', 'scene', 'lesson', 'tutorial', 'attach', 'scripted', 'worker'],
