@@ -79,6 +79,27 @@ function periodOf({ startedMs, endedMs, durationMs }: Timer) {
   return { fromMs: startedMs, toMs: endedMs ?? startedMs + durationMs };
 }
 
+function useMarkers({ lostMs, backMs, nowMs, isOff, toleration }: ClocksModel): Marker[] {
+  const say = useSay();
+  const markers: Marker[] = [];
+  if (lostMs !== undefined)
+    markers.push({
+      atMs: lostMs,
+      label: say(isOff ? texts.powerOff() : texts.silent()),
+      tone: 'bad',
+    });
+  if (backMs !== undefined)
+    markers.push({ atMs: backMs, label: say(texts.back()), tone: 'accent' });
+  else if (nowMs - (lostMs ?? 0) > 1000)
+    markers.push({ atMs: nowMs, label: say(commonTexts.now()), tone: 'accent' });
+
+  const wait = toleration && periodOf(toleration);
+  if (wait !== undefined)
+    markers.push({ atMs: wait.toMs, label: say(texts.givenUp()), tone: 'planned' });
+
+  return markers;
+}
+
 export function Clocks({ model }: { readonly model: ClocksModel }) {
   const say = useSay();
   const { isCompact } = use(HostContext);
@@ -97,22 +118,8 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
     visitors,
     focus,
   } = model;
-  const markers: Marker[] = [];
-  if (lostMs !== undefined)
-    markers.push({
-      atMs: lostMs,
-      label: say(isOff ? texts.powerOff() : texts.silent()),
-      tone: 'bad',
-    });
-  if (backMs !== undefined)
-    markers.push({ atMs: backMs, label: say(texts.back()), tone: 'accent' });
-  else if (nowMs - (lostMs ?? 0) > 1000)
-    markers.push({ atMs: nowMs, label: say(commonTexts.now()), tone: 'accent' });
-
+  const markers = useMarkers(model);
   const wait = toleration && periodOf(toleration);
-  if (wait !== undefined)
-    markers.push({ atMs: wait.toMs, label: say(texts.givenUp()), tone: 'planned' });
-
   const lastBeatMs = model.heartbeats.at(-1) ?? fromMs;
   const failed = visitors.reduce((sum, bucket) => sum + bucket.failed, 0);
   const fate = isOff ? [texts.deadListed(), texts.dead()] : [texts.unheard()];
