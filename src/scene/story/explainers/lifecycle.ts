@@ -11,7 +11,7 @@ import {
   deletionOf,
   objectsOf,
 } from '../explainer.ts';
-import { shortMachine } from '../../history/names.ts';
+import { shortList, shortMachine } from '../../history/names.ts';
 import { isBuiltIn } from './removal.ts';
 
 const texts = defineTexts('explain.lifecycle', {
@@ -173,7 +173,8 @@ export const namespaceDefaults = defineExplainer({
 
     const objects = group.map(({ object = '' }) => ({ ref: object, uses: [] }));
     const sentence = texts.furnishes({
-      names: kindsAndNamesOf(group),
+      // Here the cluster's own objects are the subject, so none of them is merely counted.
+      names: shortList(objects.map(({ ref }) => kindAndName(ref))),
       namespace: namespaceOf(group[0]),
     });
     yield { sentence, about: texts.aboutDefaults(), closeUp: { name: 'match', objects } };

@@ -9,7 +9,7 @@ test.each([
   ['ha', 'cut', 'raft.isolated', 'outage.cutOff'],
   ['ha', 'majority', 'faults.quorumLost', 'etcd-without-majority'],
   ['ha', 'freeze', 'failover.acquires', 'outage.frozen'],
-  ['default', 'master', 'faults.quorumLost', 'etcd-without-majority'],
+  ['default', 'master', 'faults.onlyMemberLost', 'etcd-without-majority'],
 ] as const)('%s: %s', (preset, id, step, problem) => {
   const bench = new Workbench(newRun(preset));
   const fault = ownFaults([...bench.live.scene.store.records()]).find((each) => each.id === id);
