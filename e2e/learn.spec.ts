@@ -43,6 +43,7 @@ test('a missed question returns the next day, and not the day after', async ({
 }) => {
   const savedPlace = () =>
     page.evaluate(() => JSON.parse(localStorage.getItem('terrarium.lessons') ?? '{}').left.tour);
+
   const returnOnDay = async (day: number) => {
     await page.evaluate((days) => localStorage.setItem('test.day', String(days)), day);
     await page.goto('about:blank');

@@ -93,6 +93,7 @@ export function splitOutput(body: CheckBody | undefined, output: string) {
   const lines = output
     .split('\n')
     .map((line) => (isTable ? line.replace(permissionRow, '$1: $2') : line));
+
   return {
     told: [...new Set(lines.flatMap((line) => idOf(line) ?? []))],
     printed: lines.filter((line) => idOf(line) === undefined).join('\n'),

@@ -10,13 +10,11 @@ it.each([
   const labels = { app: 'web' };
   const history = new LiteralHistory().put('Service', 'web', { spec: { selector: labels } });
   const sync = (atMs: number, node: string, ...addresses: string[]) =>
-    history
-      .at(atMs)
-      .trace('kube-proxy.rules', {
-        node,
-        changes: ['shop/web:http'],
-        backends: { 'shop/web:http': addresses },
-      });
+    history.at(atMs).trace('kube-proxy.rules', {
+      node,
+      changes: ['shop/web:http'],
+      backends: { 'shop/web:http': addresses },
+    });
 
   for (const node of ['w1', 'w2']) sync(0, node, '10.0.0.1:80');
   history.at(1000).pod('a', { metadata: { labels, deletionTimestamp: 'now' }, podIP: '10.0.0.1' });

@@ -330,6 +330,7 @@ export function evaluateHealth(
     const headline = rankApplication(app).locate(coverOutages(first, problems), [
       parseRef(first.object),
     ]);
+
     return { ...facts, state, line: rest ? [headline, rest] : [headline] };
   }
 

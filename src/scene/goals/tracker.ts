@@ -201,6 +201,7 @@ export class GoalTracker {
         atMs >= this.start.startedMs &&
         texts.some((text) => String(sentence.params['line'] ?? '').includes(text)),
     );
+
     return Math.floor((first?.atMs ?? Infinity) / 1000) * 1000;
   }
 

@@ -220,6 +220,7 @@ export function faultOutcome(sources: OutcomeSources, fault: FaultState): Senten
     fault.isActive &&
     repair?.do === 'power' &&
     now.records('node').every(({ machine }) => machine !== repair.machine);
+
   return join([
     describeOther(sources, fault),
     isOutside ? texts.outside() : undefined,
