@@ -4,8 +4,9 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { MechanismCloseUps } from '#scene/map/mechanism.ts';
 import { useSay } from '../../i18n/say.ts';
 import { PageCloseUp } from '../../pictures/PageCloseUp.tsx';
+import { isStepping } from '../../store/activity/story-store.ts';
 import { TabShownContext } from '../../store/connection/use-answer.ts';
-import { useActivity } from '../../store/use-page.ts';
+import { useActivity, useStory } from '../../store/use-page.ts';
 import css from './closeup.module.css';
 
 const titles = defineTexts('closeup-tab', {
@@ -29,7 +30,9 @@ function titleOf(model: MechanismCloseUps['first']): Sentence {
 }
 
 export function CloseUpPanel() {
-  const isShown = use(TabShownContext);
+  // Step through covers this tab with a close-up of its own.
+  const isCovered = useStory(isStepping);
+  const isShown = use(TabShownContext) && !isCovered;
   const closeUp = useActivity(({ outcome }) => (isShown ? outcome.closeUp : undefined));
   return closeUp && <Mechanism key={closeUp.root} {...closeUp} />;
 }
