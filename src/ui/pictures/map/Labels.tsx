@@ -41,10 +41,16 @@ const LayerMenu = lazy(() => import('./LayerMenu.tsx'));
 /** A row's state in a few words, and whether that is a failure. */
 type Note = readonly [sentence: Sentence, isBad: boolean];
 
+interface NoteContext {
+  readonly isQuiz: boolean;
+  /** The note is under "Masters" instead of its own row's heading, so it must name what it counts. */
+  readonly isFolded: boolean;
+}
+
 const mastersOf = ({ machines }: SceneState) =>
   [...machines.values()].filter(({ role }) => role === 'master');
 
-function etcdNote(scene: SceneState, isQuiz: boolean): Note | undefined {
+function etcdNote(scene: SceneState, { isQuiz }: NoteContext): Note | undefined {
   const members = etcdMembersOf(scene);
   const running = members.filter(({ runs }) => runs);
   const connected = running.filter(({ name }) => !etcdFactsAt(scene, name).lacksMajority);
@@ -75,7 +81,7 @@ function apiNote(scene: SceneState): Note | undefined {
   return [notes.serving({ up, all: masters.length }), up === 0];
 }
 
-function loopsNote(scene: SceneState): Note | undefined {
+function loopsNote(scene: SceneState, { isFolded }: NoteContext): Note | undefined {
   const loops = mastersOf(scene).flatMap(({ name }) =>
     ['kube-scheduler', 'kube-controller-manager'].flatMap(
       (program) => chipProcess(scene.processesByMachine.get(name), program) ?? [],
@@ -84,11 +90,12 @@ function loopsNote(scene: SceneState): Note | undefined {
   const active = loops.filter(({ lease, state }) => lease !== '' && state === 'running');
   const machines = [...new Set(active.map(({ machine }) => shortMachine(machine)))].join(', ');
   if (loops.length === 0) return undefined;
-  if (active.length === 0) return [notes.noneActive(), true];
+  if (active.length === 0) return [isFolded ? notes.noLoopActive() : notes.noneActive(), true];
   if (active.every(({ machine }) => etcdFactsAt(scene, machine).lacksMajority))
     return [notes.cannotWrite(), true];
   // The scheduler and the controller manager each need an active instance.
-  if (active.length === 1 && loops.length > 1) return [notes.oneActive(), true];
+  if (active.length === 1 && loops.length > 1)
+    return [isFolded ? notes.oneLoopActive() : notes.oneActive(), true];
   return [mastersOf(scene).length > 1 ? notes.activeOn({ machines }) : notes.active(), false];
 }
 
@@ -106,7 +113,7 @@ function RowNote({ rows }: { readonly rows: readonly Heading['row'][] }) {
       // A real cluster's API doesn't say which etcd members run, or who leads them.
       const known = rows.filter((row) => row === 'loops' || showInternals);
       const all = known
-        .map((row) => noteOf[row](scene, isQuiz))
+        .map((row) => noteOf[row](scene, { isQuiz, isFolded: rows.length > 1 }))
         .filter((note) => note !== undefined);
       const note = all.find(([, isFailure]) => isFailure) ?? all[0];
       return [note && say(note[0]), note?.[1]] as const;

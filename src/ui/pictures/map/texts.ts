@@ -40,6 +40,8 @@ export const notes = defineTexts('map.note', {
   cannotWrite: "can't write",
   oneActive: '1 of 2 active',
   noneActive: 'none active',
+  oneLoopActive: '1 of 2 loops active',
+  noLoopActive: 'no loop active',
   allSucceed: 'all succeed',
   allGet: 'all get HTTP {{code}}',
   someGet: '{{percent}}% get HTTP {{code}}',
