@@ -60,6 +60,8 @@ test('a Service lights its pods, the menu forecasts a fault, and a killed etcd i
   );
   await page.keyboard.press('Escape');
   await terrarium.actAndGoOn('machine:w3-k8s', 'menu.isolate');
+  // A menu offers what the map showed when it opened.
+  await expect(page.locator('[data-machine="w3-k8s"]')).toContainText('cut off');
   await terrarium.actAndGoOn('machine:w3-k8s', 'menu.plugIn');
   await terrarium.act('process:m-k8s/etcd', 'menu.kill');
   await expect(page.locator('[data-entry][data-expanded="true"] > div')).toContainText('etcd');
