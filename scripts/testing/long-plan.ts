@@ -35,7 +35,7 @@ export function planLongRun({ day, scale, lessons, tasks }: LongRun): Record<str
   const playwright = 'LONG_TESTS=1 npx playwright test';
   return {
     cluster: [
-      'LONG_TESTS=1 npx vitest run manifests diagnosis/problems large-cluster transcripts bundle/package pictures/map',
+      'LONG_TESTS=1 npx vitest run manifests diagnosis/problems large-cluster transcripts bundle/package pictures/map store/modes',
       `npx vitest run ${sampledFiles.join(' ')}`,
     ],
     stories: [
