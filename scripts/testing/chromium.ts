@@ -9,6 +9,8 @@ const windowsFolders = ['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA'].fla
   (name) => process.env[name] ?? [],
 );
 const usual = [
+  // Playwright's own download is this kind too. It has no windows, so it needs less CPU.
+  '/usr/bin/chromium-headless-shell',
   '/usr/bin/chromium',
   '/usr/bin/chromium-browser',
   '/usr/bin/google-chrome',
@@ -68,8 +70,9 @@ export default function installChromium(): void {
   );
 
   const apt = `${process.getuid?.() === 0 ? '' : 'sudo -n '}apt-get -o DPkg::Lock::Timeout=300`;
+  const packages = 'chromium chromium-headless-shell fonts-noto-cjk';
   if (existsSync('/usr/bin/apt-get'))
-    spawnSync(`${apt} update; ${apt} install -y --no-install-recommends chromium fonts-noto-cjk`, {
+    spawnSync(`${apt} update; ${apt} install -y --no-install-recommends ${packages}`, {
       shell: true,
       stdio: 'inherit',
     });
