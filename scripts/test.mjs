@@ -7,14 +7,20 @@ import { delimiter, resolve } from 'node:path';
 // No shell is involved, because cmd.exe quotes words and sets variables differently.
 const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--reporter=default', '--reporter=json'];
 const playwright = ['node_modules/@playwright/test/cli.js', 'test', '--reporter=list,json'];
+const slowProjects = ['--project=child-processes', '--project=cluster'];
+/** The tests of what uses Node's own APIs: servers, the command line and the package. */
+const serverTests = ['src/server/', 'scripts/bundle/', 'test/transcripts/programs'];
+const withoutServerTests = serverTests.map((start) => `--exclude=${start}{*,*/**}`);
+
 const suites = {
   unit: (report) => run([...vitest, `--outputFile=${report}`, '--project=unit']),
   smoke: (report) =>
     run([...playwright, '--project=desktop-en', '--grep=@smoke'], {
       PLAYWRIGHT_JSON_OUTPUT_FILE: report,
     }),
+  server: (report) => run([...vitest, `--outputFile=${report}`, ...slowProjects, ...serverTests]),
   cluster: (report) =>
-    run([...vitest, `--outputFile=${report}`, '--project=child-processes', '--project=cluster'], {
+    run([...vitest, `--outputFile=${report}`, ...slowProjects, ...withoutServerTests], {
       SAMPLE_TESTS: '1',
     }),
   browser: (report) =>
