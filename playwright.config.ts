@@ -59,6 +59,8 @@ export default defineConfig({
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
+        // The headless shell would otherwise make text up to 8% wider than Chromium does.
+        '--font-render-hinting=slight',
         withoutToolbar,
       ],
     },
