@@ -38,10 +38,18 @@ export function spokenName(kind: string, name: string): string {
 /**
  * Leaves out an image's registry and path, and everything after the part `upTo`. For
  * `docker.io/library/nginx:1.27@sha256:ab`, that is `nginx`, `nginx:1.27` or `nginx:1.27@sha256:ab`.
+ * `withOwner` keeps the last folder of the path, as in `calico/node`.
  */
-export function shortImage(image: string, upTo: 'name' | 'tag' | 'digest' = 'name'): string {
+export function shortImage(
+  image: string,
+  upTo: 'name' | 'tag' | 'digest' = 'name',
+  { withOwner = false } = {},
+): string {
+  const path = image.replace(/^[^/]*[.:][^/]*\//, '').replace(/^library\//, '');
+  const parts = path.split('/').slice(withOwner ? -2 : -1);
+
   const ends = { name: /[:@].*/, tag: /@.*/, digest: /$/ };
-  return image.replace(/^.*\//, '').replace(ends[upTo], '');
+  return parts.join('/').replace(ends[upTo], '');
 }
 
 /**

@@ -1,7 +1,7 @@
 // The words and boxes that several overviews share.
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { TraceEvent } from '#kernel/world.ts';
-import { shortPod } from '../history/names.ts';
+import { shortImage, shortPod } from '../history/names.ts';
 import type { PodRecord } from '../history/records.ts';
 import type { TraceStore } from '../history/trace-store.ts';
 import { isSystemNamespace } from '../view/application.ts';
@@ -115,15 +115,8 @@ export const podBox = ({ id, name, mark, isStatic, node }: PodRecord): Box => ({
   id,
 });
 
-/** `nginx:1.28` for `docker.io/library/nginx:1.28`, and `calico/node:v3` for quay.io's. */
-export const imageLabel = (image: string): string =>
-  image
-    .replace(/@.*/, '')
-    .replace(/^[^/]*[.:][^/]*\//, '')
-    .replace(/^library\//, '')
-    .split('/')
-    .slice(-2)
-    .join('/');
+/** Details has room for an image's owner, without which `calico/node` would read as Node.js. */
+export const imageLabel = (image: string): string => shortImage(image, 'tag', { withOwner: true });
 
 export const isPast = ({ shown, present }: Sources): boolean => shown.atMs < present.atMs;
 

@@ -42,6 +42,8 @@ const write = (action: string, object: object, fields: object = {}, before?: obj
     fields,
   ) as Effect<'write'>;
 
+const withOwner = (image: string) => shortImage(image, 'tag', { withOwner: true });
+
 it.each([
   [shortPod, 'shop/my-web-766486c5b6-q8xzb', 'my-web-q8xzb'],
   [shortPod, 'web-production-q8xzb', 'web-production-q8xzb'],
@@ -61,6 +63,9 @@ it.each([
   [shortImage, 'nginx@sha256:ab', 'nginx'],
   [(image: string) => shortImage(image, 'tag'), 'localhost:5000/web:1.2@sha256:ab', 'web:1.2'],
   [(image: string) => shortImage(image, 'digest'), 'team/web@sha256:ab', 'web@sha256:ab'],
+  [withOwner, 'quay.io/calico/node:v3', 'calico/node:v3'],
+  [withOwner, 'docker.io/library/nginx:1.28', 'nginx:1.28'],
+  [withOwner, 'localhost:5000/web:1.2', 'web:1.2'],
 ])('shortens a name (%#)', (shorten, name, expected) => expect(shorten(name)).toBe(expected));
 
 it('lists three distinct names, or two and a count', () =>

@@ -60,6 +60,9 @@ function readImageName(text: string): ImageName | { readonly problem: string } {
   return { registry, repository, tag, digest, canonical };
 }
 
+/** The name as docker prints it: `nginx:1.27` for `docker.io/library/nginx:1.27`. */
+export const familiarName = (name: string): string => name.replace(/^docker\.io\/(library\/)?/, '');
+
 /**
  * The machine that serves a registry. Docker Hub has one, Kubernetes and Google share one, and a
  * third serves all other hosts.

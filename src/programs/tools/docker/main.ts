@@ -13,7 +13,12 @@ import type { Task } from '#kernel/task.ts';
 import { DnsError, findInHosts, resolve } from '#wire/dns/dns-resolver.ts';
 import type { HttpResponse } from '#wire/http/http.ts';
 import { HttpClient } from '#wire/http/http-client.ts';
-import { type ImageName, parseImageName, registryMachineOf } from '#wire/images/image-name.ts';
+import {
+  familiarName,
+  type ImageName,
+  parseImageName,
+  registryMachineOf,
+} from '#wire/images/image-name.ts';
 import { builtImagesPath } from '#wire/images/missing-images.ts';
 import type { ImageContent } from '#images/image-content.ts';
 import { finishBuild, parseDockerfile } from './dockerfile.ts';
@@ -81,7 +86,7 @@ function* fetchImage(host: Host, name: ImageName): Task<ImageContent> {
   );
   if (response.status < 400) return response.body as ImageContent;
 
-  const short = name.canonical.replace(/^docker\.io\/(library\/)?/, '');
+  const short = familiarName(name.canonical);
   throw new DockerError(
     response.status === 404
       ? `Error response from daemon: manifest for ${short} not found: manifest unknown: manifest unknown`
@@ -187,7 +192,7 @@ function* push(host: Host, text = ''): Task<void> {
   host.output.write(`The push refers to repository [${repository}]\n`);
   if (image === undefined)
     throw new DockerError(
-      `An image does not exist locally with the tag: ${repository.replace(/^docker\.io\/(library\/)?/, '')}`,
+      `An image does not exist locally with the tag: ${familiarName(repository)}`,
     );
   yield* host.clock.sleep(image.sizeBytes / 60_000);
 
@@ -263,7 +268,7 @@ function listImages({ disk, output }: Host): void {
   for (const path of disk.list(imageFolder)) {
     const { digest, sizeBytes } = disk.read(path) as ImageContent;
     const [, name = '', tag = ''] = /^(.*):([^:]*)$/.exec(path.slice(imageFolder.length + 1)) ?? [];
-    const shown = name.replace(/^docker\.io\/(library\/)?/, '');
+    const shown = familiarName(name);
     output.write(
       `${shown.padEnd(29)} ${tag.padEnd(9)} ${digest.slice(7, 19)}   ${(sizeBytes / 1e6).toFixed(1)}MB\n`,
     );

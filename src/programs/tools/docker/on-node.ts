@@ -16,6 +16,7 @@ import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import type { DockerContainer } from '#wire/node/cri.ts';
 import { HttpClient } from '#wire/http/http-client.ts';
+import { familiarName } from '#wire/images/image-name.ts';
 import { runtimes } from '#wire/node/runtimes.ts';
 
 export function* dockerOnNode(
@@ -122,7 +123,7 @@ function* listImages(host: Host, ask: CallRuntime): Task<void> {
   const { images } = yield* ask('ImageService/ListImages', {});
   const rows = images.flatMap(({ id, repoTags, sizeBytes }) =>
     repoTags.map((tag) => [
-      ...tag.replace(/^docker\.io\/(library\/)?/, '').split(/:(?=[^:]*$)/),
+      ...familiarName(tag).split(/:(?=[^:]*$)/),
       id.slice(7, 19),
       size(sizeBytes),
     ]),

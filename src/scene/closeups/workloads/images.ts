@@ -1,5 +1,6 @@
 // The close-up of the user's own images: the copies on the laptop, in the registry and on each node.
 import { ascending } from '#api/meta/order.ts';
+import { familiarName } from '#wire/images/image-name.ts';
 import { imageFolder, type StoredFile } from '../../view/file-log.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
 import { truncate, type Truncated } from '../pod-tile.ts';
@@ -37,7 +38,7 @@ function readImage({ machine, path, value }: StoredFile) {
   if (typeof digest !== 'string') return [];
 
   const store = imageFolder.exec(path)?.[1];
-  const stored = path.replace(imageFolder, '').replace(/^docker\.io\/(library\/)?/, '');
+  const stored = familiarName(path.replace(imageFolder, ''));
   // A registry has a folder for each repository, with a file for each tag.
   const name = store === 'registry' ? stored.replace(/\/([^/]+)$/, ':$1') : stored;
   const repository = name.replace(/(:[^:/@]+)?(@.*)?$/, '');
