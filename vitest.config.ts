@@ -1,6 +1,7 @@
 // The tests that run in Node, split into three projects. test/README.md lists which command runs
 // each.
 import { availableParallelism, totalmem } from 'node:os';
+import { normalizePath } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { findTests, needsOf } from './scripts/testing/sort-tests.ts';
 
@@ -33,9 +34,12 @@ const needing = (need: ReturnType<typeof needsOf>) => others.filter((_, at) => n
  * it natively, unless Vitest is watching or measuring it.
  */
 const loadsNatively = process.argv.includes('run') && !process.argv.includes('--coverage');
+// The pattern starts at the repository, because the path to it may have a `src` of its own.
+const rootPattern = normalizePath(import.meta.dirname).replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+const simulationFiles = new RegExp(`^${rootPattern}/src/(?!ui/).*(?<!\\.test)\\.ts$`, 'i');
 const native = {
   execArgv: ['--enable-source-maps', '--import', './scripts/testing/load-typescript.mjs'],
-  server: { deps: { external: [/\/src\/(?!ui\/).*(?<!\.test)\.ts$/] } },
+  server: { deps: { external: [simulationFiles] } },
 };
 const inProcess = {
   setupFiles: [

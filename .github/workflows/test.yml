@@ -46,10 +46,14 @@ jobs:
       fail-fast: false
       matrix:
         os: [macos-latest, windows-latest]
+    # A folder named src, a space and Hangul, as in many a home folder.
+    defaults:
+      run: { working-directory: 'src/내 문서' }
     steps:
       - uses: actions/checkout@v4
+        with: { path: 'src/내 문서' }
       - uses: actions/setup-node@v4
-        with: { node-version: '20', cache: npm }
+        with: { node-version: '20', cache: npm, cache-dependency-path: 'src/*/package-lock.json' }
       - run: npm ci
       # This is the build of `npm start`. The smoke test then starts its server.
       - run: node scripts/build-if-changed.mjs
