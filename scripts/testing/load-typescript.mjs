@@ -2,7 +2,7 @@
 // Node 20 cannot do by itself. The compiled files are cached in .cache/typescript/.
 import { transform, version } from 'esbuild';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { register } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
@@ -14,6 +14,29 @@ const folder = fileURLToPath(new URL('../../.cache/typescript/', import.meta.url
 const options = { loader: 'ts', target: 'node20', sourcemap: 'inline' };
 const hashOf = (text) => createHash('sha1').update(text).digest('hex');
 
+/** Empty if there is no such file, or if Windows refuses to open it while it's being replaced. */
+function readCache(path) {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
+/** Other workers read the cache concurrently, and must never see a partial file. */
+function writeCache(path, text) {
+  const draft = `${path}.${process.pid}`;
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(draft, text);
+
+  try {
+    renameSync(draft, path);
+  } catch {
+    // Windows can't replace a file that another worker has open. That one compiles the same source.
+    rmSync(draft, { force: true });
+  }
+}
+
 /**
  * Each source file has one cache file, whose first line identifies the source that it was compiled
  * from.
@@ -22,14 +45,11 @@ async function compile(sourcefile) {
   const source = readFileSync(sourcefile, 'utf8');
   const stamp = `${hashOf(version + JSON.stringify(options) + source)}\n`;
   const path = folder + hashOf(sourcefile);
-  const cached = existsSync(path) ? readFileSync(path, 'utf8') : '';
+  const cached = readCache(path);
   if (cached.startsWith(stamp)) return cached.slice(stamp.length);
 
   const { code } = await transform(source, { ...options, sourcefile });
-  // Other workers read the cache concurrently, and must never see a partial file.
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(`${path}.${process.pid}`, stamp + code);
-  renameSync(`${path}.${process.pid}`, path);
+  writeCache(path, stamp + code);
   return code;
 }
 
