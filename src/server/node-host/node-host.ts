@@ -4,7 +4,7 @@
 import { mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import { hostname } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, posix } from 'node:path';
 import { ByteTextDecoder, bytesOfText, textOfBytes } from '#api/meta/byte-text.ts';
 import type {
   Connection,
@@ -280,7 +280,8 @@ const disk: Disk = {
       }
 
       for (const entry of entries) {
-        const full = join(path, entry.name);
+        // Programs split these paths at forward slashes, which Windows accepts too.
+        const full = posix.join(path, entry.name);
         if (entry.isDirectory()) walk(full);
         else found.push(full);
       }
