@@ -1,5 +1,6 @@
 // Tests that only the page's files are served, and that no request crashes the server.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -20,9 +21,10 @@ beforeAll(async () => {
   writeFileSync(join(folder, 'dist/assets/a.js.gz'), gzipSync('let a;'));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
 });
-afterAll(() => {
+afterAll(async () => {
   server.close();
-  rmSync(folder, { recursive: true });
+  // The last file may still be closing, and until then Windows can't delete its folder.
+  await rm(folder, { recursive: true, maxRetries: 10 });
 });
 
 /** Send the raw path, because `fetch` would normalize it. */
