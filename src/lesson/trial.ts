@@ -107,7 +107,7 @@ const shown = { lines: 3, characters: 200 };
  * Whether a line is only noise: kubectl exec's own messages, or a warning about a field that the
  * learner was free to set.
  */
-const isAside = (line: string): boolean =>
+const isNoise = (line: string): boolean =>
   /^command terminated with exit code \d+$/.test(line) ||
   (line.startsWith('Warning: ') && saysNotSimulated(line));
 
@@ -117,7 +117,7 @@ function checkTry(
 ): Measured {
   const text = output
     .split('\n')
-    .filter((line) => !isAside(line))
+    .filter((line) => !isNoise(line))
     .join('\n')
     .trim();
   const met =

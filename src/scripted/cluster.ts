@@ -1,5 +1,5 @@
 // The recorder's session. Its clock advances only when the recorder says so.
-import { asAside } from '#actions/aside.ts';
+import { markAutomatic } from '#actions/automatic-line.ts';
 import type { Command } from '#actions/command.ts';
 import type { Event } from '#api/generated/core-v1.ts';
 import type { LifeContainer } from '#scene/closeups/workloads/life.ts';
@@ -134,7 +134,8 @@ export class Cluster {
     };
 
     if (this.relayArguments !== '') perform({ do: 'interrupt', ...place });
-    if (wanted !== '') perform({ do: 'run', ...place, line: asAside(`port-relay ${wanted}`) });
+    if (wanted !== '')
+      perform({ do: 'run', ...place, line: markAutomatic(`port-relay ${wanted}`) });
     this.relayArguments = wanted;
   }
 

@@ -2,7 +2,7 @@
 // caption claims.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { asAside } from '#actions/aside.ts';
+import { markAutomatic } from '#actions/automatic-line.ts';
 import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
 import { metrics } from '#api/add-ons/metrics.ts';
@@ -237,7 +237,7 @@ test('an autoscaler ends where the user saw it, and its add-on goes by name', as
     typed('kubectl create deploy app --image=registry.k8s.io/hpa-example --port=80'),
     typed('kubectl set resources deploy app --requests=cpu=20m; kubectl expose deploy app'),
     typed('kubectl autoscale deploy app --cpu=50% --max=4'),
-    { ...typed(asAside('kubectl apply -f a.yaml')), file: { name: 'a.yaml', text: metrics } },
+    { ...typed(markAutomatic('kubectl apply -f a.yaml')), file: { name: 'a.yaml', text: metrics } },
     typed('kubectl run load --image=busybox -- sh -c "while sleep 0.05; do wget -qO- app; done"'),
   ];
   const { outline, markup, recording } = await draftOf(commands, 120, { run: newRun('default') });

@@ -1,6 +1,6 @@
 // Makes the cluster behave like the local ones that labs assume. Each add-on starts when it's first
 // needed, which keeps the first command fast, and Services answer on localhost.
-import { asAside } from '#actions/aside.ts';
+import { markAutomatic } from '#actions/automatic-line.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { BlockRun } from './block-run.ts';
@@ -110,7 +110,7 @@ export class LabCluster {
     let output = '';
     terminal.onPrint = (text) => (output += text);
 
-    await this.start(terminal, asAside(line), stdin);
+    await this.start(terminal, markAutomatic(line), stdin);
     this.cluster.setFastForward?.(true);
     while (terminal.isBusy) await this.cluster.tick();
     this.cluster.setFastForward?.(false);

@@ -1,5 +1,5 @@
 // Prepares a tutorial's cluster: installs its add-ons and runs the author's setup commands.
-import { asAside } from '#actions/aside.ts';
+import { markAutomatic } from '#actions/automatic-line.ts';
 import { backupManifestPath } from '#actions/home.ts';
 import { addOns, type AddOn } from '#api/add-ons/add-ons.ts';
 import { BlockRun } from './block-run.ts';
@@ -35,7 +35,7 @@ function addOnBlocks(name: string): Block[] {
 export async function setUp(runner: Runner, setup: Setup, reader: Reader): Promise<void> {
   // The home folder is the lab's, and `kubectl apply -f .` reads everything in it.
   await runner.run(
-    { kind: 'shell', commands: [asAside(`rm -f ${backupManifestPath}`)] },
+    { kind: 'shell', commands: [markAutomatic(`rm -f ${backupManifestPath}`)] },
     new BlockRun(),
     { ...reader, findFiles: async () => [] },
   );

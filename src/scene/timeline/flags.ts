@@ -1,5 +1,5 @@
 // The user's inputs as flags, each in two or three words.
-import { isAside } from '#actions/aside.ts';
+import { isAutomatic } from '#actions/automatic-line.ts';
 import { joinSentences } from '#actions/formats.ts';
 import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
 import type { EventId } from '#kernel/host.ts';
@@ -163,7 +163,7 @@ export function findFlags(sources: CostSources, moments: readonly Moment[]): rea
     const recording = sources.effects.get(root);
     const data = recording?.root.data as TracedEvent | undefined;
     const isLine = recording !== undefined && data?.type === 'shell.line';
-    if (isLine && isAside(data.line)) continue;
+    if (isLine && isAutomatic(data.line)) continue;
 
     const ofFaults = labelFaults(sources, root);
     const choices = isLine ? [labelLine(recording), ofFaults] : [ofFaults, labelAction(moment)];

@@ -1,6 +1,6 @@
 // What the user did and what came of it: one entry for each input. An entry follows its story until
 // that is over, and then keeps its result.
-import { isAside } from '#actions/aside.ts';
+import { isAutomatic } from '#actions/automatic-line.ts';
 import { sameData } from '#scene/history/diff.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { TracedEvent } from '#scene/history/describe-event.ts';
@@ -147,7 +147,7 @@ export class Activity {
       this.appliedFileOf(moment) !== undefined;
 
     if (isListed || exit !== undefined) this.undecided.delete(moment);
-    if (isListed && !isAside(line)) this.add(moment);
+    if (isListed && !isAutomatic(line)) this.add(moment);
   }
 
   /** A command such as `pkill` may turn out to be a change only when requests fail. */

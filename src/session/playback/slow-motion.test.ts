@@ -1,6 +1,6 @@
 // Tests slow motion and the dots on a whole cluster, as the page receives them.
 import { describe, expect, it } from 'vitest';
-import { asAside } from '#actions/aside.ts';
+import { markAutomatic } from '#actions/automatic-line.ts';
 import type { Command } from '#actions/command.ts';
 import { exampleManifest } from '#test/testing/applications.ts';
 import { openCluster } from '../run/open-cluster.ts';
@@ -44,7 +44,7 @@ describe('slow motion', () => {
     const driver = started();
     driver.command(create);
     playUntil(driver, 'etcd');
-    driver.command(shell(asAside('kubectl create deployment add-on --image=nginx')));
+    driver.command(shell(markAutomatic('kubectl create deployment add-on --image=nginx')));
     playUntil(driver, 'ready');
 
     expect(driver.terminal.map(({ text }) => text)).toContain('deployment.apps/add-on created\n');

@@ -10,7 +10,7 @@ import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
 import { RecordedRun } from './recorded-run.ts';
 import { shellName } from './terminals.ts';
-import { isAside } from '#actions/aside.ts';
+import { isAutomatic } from '#actions/automatic-line.ts';
 import type { TracedEvent } from '#scene/history/describe-event.ts';
 
 export interface Performed {
@@ -23,7 +23,7 @@ const maxRecentRoots = 20;
 /** False for the root of a line that Terrarium runs by itself. */
 export function isUsers(root: TraceEvent): boolean {
   const data = root.data as TracedEvent;
-  return data.type !== 'shell.line' || !isAside(data.line);
+  return data.type !== 'shell.line' || !isAutomatic(data.line);
 }
 
 /** These commands take effect only when a program reads them. */

@@ -1,5 +1,5 @@
 // The poster of a cluster that the build has no picture of: what it is, and what its author did.
-import { isAside } from '#actions/aside.ts';
+import { isAutomatic } from '#actions/automatic-line.ts';
 import type { Command } from '#actions/command.ts';
 import { findCredentials } from '#actions/credentials.ts';
 import type { Run } from '#actions/run.ts';
@@ -28,7 +28,7 @@ function isListed(command: Command): command is Step {
 
   const { secrets, places } = findCredentials([{ text: command.line }]);
   return (
-    command.line.trim() !== '' && !isAside(command.line) && secrets.length + places.length === 0
+    command.line.trim() !== '' && !isAutomatic(command.line) && secrets.length + places.length === 0
   );
 }
 

@@ -5,7 +5,7 @@ import type { Language } from '#actions/languages.ts';
 import type { Command } from '#actions/command.ts';
 import type { RecordedInput, Run } from '#actions/run.ts';
 import { isAction } from '#actions/actions.ts';
-import { isAside } from '#actions/aside.ts';
+import { isAutomatic } from '#actions/automatic-line.ts';
 import type { Sentence } from '#actions/text.ts';
 import type { SceneRecord } from '#scene/history/records.ts';
 import { controlPlaneId, isRowId, type Focus } from '#scene/map/focus.ts';
@@ -82,7 +82,7 @@ function actionOf(command: Command): Written {
 }
 
 function isEntry({ atMs, command }: RecordedInput, before?: RecordedInput, outcome?: InputOutcome) {
-  if (command.do === 'run') return outcome?.isRead === false && !isAside(command.line);
+  if (command.do === 'run') return outcome?.isRead === false && !isAutomatic(command.line);
   // A lesson's setup and a copy's files aren't something that the user did.
   if (!isAction(command) || ['spawn', 'restore-files'].includes(command.do)) return false;
 

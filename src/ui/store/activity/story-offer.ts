@@ -1,6 +1,6 @@
 // Offers the story of a typed command as soon as the trace shows that it has one, regardless of the
 // command's text.
-import { isAside } from '#actions/aside.ts';
+import { isAutomatic } from '#actions/automatic-line.ts';
 import type { Command } from '#actions/command.ts';
 import { idOf } from '../terminal/terminal-store.ts';
 import type { EventId } from '../types.ts';
@@ -22,7 +22,7 @@ export async function offerStoryOf(
   root: EventId,
   command: Command & { readonly do: 'run' },
 ): Promise<void> {
-  if (isAside(command.line)) return;
+  if (isAutomatic(command.line)) return;
 
   const latest = page.part(LatestLine);
   latest.root = root;

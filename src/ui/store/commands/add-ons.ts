@@ -1,6 +1,6 @@
 // Installs the add-ons that the user's objects need, by applying their manifests on the laptop as a
 // user would.
-import { asAside } from '#actions/aside.ts';
+import { markAutomatic } from '#actions/automatic-line.ts';
 import type { AddOn } from '#api/add-ons/add-ons.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { takeOffer } from './actions.ts';
@@ -41,7 +41,7 @@ export async function addUsualAddOns(page: Page, apply: EventId): Promise<boolea
   page.apps.noteAdded([...new Set([...page.apps.state.addedByApply, ...missing])], apply);
 
   const command = await commandFor(missing);
-  await takeOffer(page, { command: { ...command, line: asAside(command.line) } }, false);
+  await takeOffer(page, { command: { ...command, line: markAutomatic(command.line) } }, false);
   return true;
 }
 

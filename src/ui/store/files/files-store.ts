@@ -9,7 +9,7 @@ import { Store } from '../store.ts';
 import type { ErrorReporter } from '../errors.ts';
 import type { ClusterSaver } from '../saved/cluster-saver.ts';
 import hello from './hello.yaml?raw';
-import { isAside } from '#actions/aside.ts';
+import { isAutomatic } from '#actions/automatic-line.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -190,7 +190,7 @@ export class FilesStore extends Store<FilesState> {
     this.session.onRestart(({ inputs }) => {
       const applied = inputs
         .flatMap(({ command }) =>
-          command.do === 'run' && !isAside(command.line) ? (command.file ?? []) : [],
+          command.do === 'run' && !isAutomatic(command.line) ? (command.file ?? []) : [],
         )
         .at(-1);
       if (applied !== undefined && this.state.chosen === undefined && this.tabs().length === 0)

@@ -2,6 +2,6 @@
 // Explain stay with the user's own command. The mark is a comment, so the terminal shows it too.
 const mark = '  # added by Terrarium';
 
-export const asAside = (line: string): string => line + mark;
+export const markAutomatic = (line: string): string => line + mark;
 
-export const isAside = (line: string): boolean => line.endsWith(mark);
+export const isAutomatic = (line: string): boolean => line.endsWith(mark);
