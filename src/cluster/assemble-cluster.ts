@@ -68,6 +68,8 @@ import { debianFiles } from '#images/system-files.ts';
 import { withUnitFiles } from './unit-files.ts';
 
 const machineSystem = debianFiles('trixie');
+/** From a node's power-on to the start of its kubelet. */
+const nodeBootMs = 10_000;
 
 /** A booted cluster, as saved by `make-boot-snapshot.ts`. */
 export interface BootSnapshot {
@@ -311,6 +313,7 @@ function roleOptions(context: Context, plan: MachinePlan): MachineOptions {
     address: plan.address,
     cores: plan.cores,
     memoryBytes: plan.memoryBytes,
+    bootMs: plan.role === 'master' || plan.role === 'worker' ? nodeBootMs : 0,
     ...(plan.zone === undefined ? {} : { zone: plan.zone }),
   };
   const files = {

@@ -47,6 +47,8 @@ export interface MachineOptions {
   readonly fsyncMs?: number;
   /** Milliseconds from the first power-on to the start of the units (default 0). */
   readonly firstBootMs?: number;
+  /** The same for each later power-on (default 0). A reboot's 30 s include it. */
+  readonly bootMs?: number;
   /**
    * Started as privileged processes at power-on, and restarted by the machine's init when they exit
    * (`restart`, default true; delay 1 s). A systemd unit file with the unit's name overrides its
@@ -70,7 +72,13 @@ export interface TraceEvent {
 export type KernelEvent =
   | { readonly type: 'machine.removed'; readonly name: string }
   /** `isReboot`: it came back by itself, at the end of a reboot. */
-  | { readonly type: 'machine.on'; readonly name: string; readonly isReboot?: true }
+  /** `bootsAtMs` is the virtual time when its units start, if that is later. */
+  | {
+      readonly type: 'machine.on';
+      readonly name: string;
+      readonly isReboot?: true;
+      readonly bootsAtMs?: number;
+    }
   /** `bootsAtMs` is set for a reboot: the virtual time when the machine comes back. */
   | { readonly type: 'machine.off'; readonly name: string; readonly bootsAtMs?: number }
   /** A spare machine was added. It isn't powered on yet. */

@@ -5,7 +5,7 @@ export interface WaitKey {
   /**
    * What happens when the timer expires, and what `subject` is:
    *
-   * - `boot`: this rebooting machine comes back. The scene takes it from `machine.off`.
+   * - `boot`: this machine starts its units. The scene takes it from `machine.off` or `machine.on`.
    * - `election`: this etcd member asks for votes. The subject is its name.
    * - `lease`: this standby may take over the Lease `namespace/name`.
    * - `node-heartbeat`: the node is marked NotReady.

@@ -65,9 +65,29 @@ it.each([[['off w1-k8s']], [['on w1-k8s', 'off w1-k8s']]])('%j cancels the boot'
   const { bench, machine, countdowns } = rebooted();
   for (const action of actions) {
     bench.live.perform(parseAction(action));
-    expect([machine.on, countdowns()]).toEqual([action.startsWith('on'), []]);
+
+    const ofPowerOn = [true, [{ untilMs: bench.live.nowMs + 10_000 }]];
+    expect([machine.on, countdowns()]).toMatchObject(
+      action.startsWith('on') ? ofPowerOn : [false, []],
+    );
   }
 
   bench.wait(30);
   expect(machine.on).toBe(false);
+});
+
+it.each([
+  ['w1-k8s', true],
+  ['m-k8s', true],
+  ['docker.io', false],
+])('%s takes 10 s from its power-on to its units: %s', (name, isDelayed) => {
+  const { bench, countdowns } = rebooted(`off ${name}`);
+  const machine = bench.live.world.machine(name);
+  bench.live.perform(parseAction(`on ${name}`));
+
+  bench.wait(9.9);
+  expect([machine.on, machine.processes().length === 0]).toEqual([true, isDelayed]);
+
+  bench.wait(0.2);
+  expect([machine.processes().length > 0, countdowns()]).toEqual([true, []]);
 });

@@ -50,7 +50,6 @@ export class SimMachine implements Machine, KernelMachine {
   bootId = 0;
   inhibitor: KernelMachine['inhibitor'];
   readonly init: Units;
-  private readonly firstBootMs: number;
   readonly table = new Map<number, SimProcess>();
   /** The process names in use. */
   private readonly names = new Set<string>();
@@ -63,7 +62,7 @@ export class SimMachine implements Machine, KernelMachine {
   private readonly options: SavedMachine['options'];
   /** The saved processes that start at the first power-on. */
   private restored: readonly SavedProcess[] = [];
-  /** The timer that ends a reboot. */
+  /** The timer that ends a reboot, or starts the units after a power-on. */
   private pendingBoot: { cancel(): void } | undefined;
 
   constructor(world: KernelWorld, { files = {}, ...options }: MachineOptions) {
@@ -75,7 +74,6 @@ export class SimMachine implements Machine, KernelMachine {
     this.zone = options.zone ?? 'default';
     this.cores = options.cores ?? 2;
     this.memoryBytes = options.memoryBytes ?? 4 * 1024 ** 3;
-    this.firstBootMs = options.firstBootMs ?? 0;
     this.disk = new MachineDisk(
       world.runner,
       createRandom(world.seed, options.name, 'disk'),
@@ -109,23 +107,39 @@ export class SimMachine implements Machine, KernelMachine {
   }
 
   get isRebooting(): boolean {
-    return this.pendingBoot !== undefined;
+    return !this.on && this.pendingBoot !== undefined;
   }
 
   reboot(): void {
     if (!this.on) return;
 
-    const { queue, fabric, runner } = this.world;
-    const cause = this.turnOff({ bootsAtMs: queue.nowMs + rebootMs });
-    this.pendingBoot = fabric.later(rebootMs, () => {
-      // A timer has no cause of its own, and the trace must lead back to the reboot.
-      runner.cause = cause;
+    const cause = this.turnOff({ bootsAtMs: this.world.queue.nowMs + rebootMs });
+    this.scheduleBoot(rebootMs, cause, () => {
       this.turnOn({ isReboot: true });
+      this.boot();
     });
   }
 
   powerOn(): void {
-    if (!this.on) this.turnOn({});
+    if (this.on) return;
+
+    const { firstBootMs = 0, bootMs = 0 } = this.options;
+    const isFirst = this.bootId === 0;
+    const delayMs = isFirst ? firstBootMs : bootMs;
+    const countsDown = !isFirst && delayMs > 0;
+    const cause = this.turnOn(countsDown ? { bootsAtMs: this.world.queue.nowMs + delayMs } : {});
+
+    if (delayMs === 0) this.boot();
+    else this.scheduleBoot(delayMs, isFirst ? 0 : cause, () => this.boot());
+  }
+
+  private scheduleBoot(delayMs: number, cause: EventId, boot: () => void): void {
+    this.pendingBoot = this.world.fabric.later(delayMs, () => {
+      this.pendingBoot = undefined;
+      // A timer has no cause of its own, and the trace must lead back to the change of power.
+      this.world.runner.cause = cause;
+      boot();
+    });
   }
 
   powerOff(): void {
@@ -140,14 +154,10 @@ export class SimMachine implements Machine, KernelMachine {
     return this.world.emit({ machine: this.name, process: '' }, data);
   }
 
-  private turnOn(details: { readonly isReboot?: true }): void {
+  private turnOn(details: { readonly isReboot?: true; readonly bootsAtMs?: number }): EventId {
     this.on = true;
     this.bootId++;
-    this.tracePower({ type: 'machine.on', name: this.name, ...details });
-    if (this.bootId > 1 || this.firstBootMs === 0) return this.boot();
-    this.world.fabric.later(this.firstBootMs, () => {
-      if (this.on && this.bootId === 1) this.boot();
-    });
+    return this.tracePower({ type: 'machine.on', name: this.name, ...details });
   }
 
   /**

@@ -32,17 +32,18 @@ export class WaitReducer {
     this.publish(context, record);
   }
 
-  /** A rebooting machine has no process that could report its timer. Call it for a kernel's event. */
+  /** A booting machine has no process that could report its timer. Call it for a kernel's event. */
   seePower(context: ReducerContext, event: TraceEvent): void {
     const data = event.data as KernelEvent;
+    const { machine, atMs: sinceMs } = event;
+    const id = `wait:${machine}//boot/${machine}/`;
+    if (data.type === 'process.started') return context.remove(id);
     if (data.type !== 'machine.off' && data.type !== 'machine.on') return;
 
-    const { machine, process, atMs: sinceMs } = event;
+    const { bootsAtMs: untilMs } = data;
     const key = { reason: 'boot', subject: machine } as const;
-    const id = idOf(event, key);
-    const untilMs = data.type === 'machine.off' ? data.bootsAtMs : undefined;
     if (untilMs === undefined) context.remove(id);
-    else context.put({ table: 'wait', id, machine, process, ...key, sinceMs, untilMs });
+    else context.put({ table: 'wait', id, machine, process: '', ...key, sinceMs, untilMs });
   }
 
   /** Call when a process on this machine has started, exited, frozen or thawed, or it lost power. */

@@ -213,6 +213,9 @@ const hasSilentNode = (now: Snapshot): boolean =>
     .records('node')
     .some(({ ready, machine }) => ready === 'Unknown' && outageOf(now, machine) !== 'off');
 
+const bootMsOf = ({ atMs, data: { what } }: Effect<'fault'>): number =>
+  what.type === 'machine.on' ? (what.bootsAtMs ?? atMs) - atMs : 0;
+
 /** Machines that fail at the same moment share a step. Any other fault of the story has its own. */
 function firstOfSameMoment(effect: Effect<'fault'>, effects: readonly Effect[]): Effect {
   if (processOf(effect.data.what) !== '') return effect;
@@ -258,7 +261,7 @@ export const fault = defineExplainer({
       highlighted: process
         ? [componentElementId(first.place.machine, programOf(process))]
         : hit.map(machineElementId),
-      waitMs: isRepair && !hasSilentNode(earlier) ? repairWaitMs : faultWaitMs,
+      waitMs: bootMsOf(first) + (isRepair && !hasSilentNode(earlier) ? repairWaitMs : faultWaitMs),
     };
 
     const ended = logged === undefined ? [] : now.faultsEndedBy(logged.repair);
