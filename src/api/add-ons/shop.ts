@@ -40,6 +40,8 @@ spec:
           readinessProbe:
             httpGet: {path: /healthz, port: 8080}
             periodSeconds: 2
+          lifecycle:
+            preStop: {sleep: {seconds: 5}}
 ---
 apiVersion: v1
 kind: Service
@@ -74,6 +76,8 @@ spec:
           readinessProbe:
             httpGet: {path: /healthz, port: 8080}
             periodSeconds: 2
+          lifecycle:
+            preStop: {sleep: {seconds: 5}}
 ---
 apiVersion: v1
 kind: Service
@@ -107,6 +111,8 @@ spec:
           readinessProbe:
             tcpSocket: {port: 6379}
             periodSeconds: 2
+          lifecycle:
+            preStop: {sleep: {seconds: 5}}
 ---
 apiVersion: v1
 kind: Service
