@@ -5,7 +5,7 @@ import { watchUsage } from './node/usage.ts';
 import type { PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { formatTime } from '#api/meta/time.ts';
-import { type ContainerEvent, servicesFile } from '#wire/node/cri.ts';
+import type { ContainerEvent } from '#wire/node/cri.ts';
 import type { ClosableApiClient } from '#client/rest-client.ts';
 import { createEventRecorder, type EventRecorder } from '#client/event-recorder.ts';
 import { type RunningInformer, startInformer } from '#client/informer.ts';
@@ -28,6 +28,7 @@ import { isMirrorPod, podKey, uidOf } from './types.ts';
 import { EvictionManager } from './node/eviction.ts';
 import { concernsDevices, deviceCheckpoint, DeviceClaims } from './devices/device-claims.ts';
 import type { KubeletContext } from './context.ts';
+import { shareServices } from './services-file.ts';
 
 export class Kubelet implements KubeletContext {
   readonly runtime: RuntimeClient;
@@ -96,7 +97,7 @@ export class Kubelet implements KubeletContext {
     });
     this.#nodes.onChange(({ object }) => this.#onNode(object));
     this.#services = startInformer(this.host, this.client, refs.services);
-    this.#services.onChange(() => this.host.disk.write(servicesFile, this.services()));
+    shareServices(this.host, this.#services);
     this.#pods = startInformer(this.host, this.client, refs.pods, {
       fieldSelector: `spec.nodeName=${nodeName}`,
     });
