@@ -373,6 +373,7 @@ export class Scene {
       case 'process':
       case 'fault':
         reduceKernel(context, this.wires, event);
+        this.stored.containers.see(context, event);
         this.waits.seePower(context, event);
         this.waits.machineChanged(context, event.machine);
         this.folders.see(context, event);
@@ -396,6 +397,7 @@ export class Scene {
         break;
       case 'containerd':
         reduceContainerd(context, event);
+        this.stored.containers.see(context, event);
         this.interesting++;
         break;
       case 'kubelet':

@@ -130,6 +130,11 @@ export interface PodRecord {
    */
   readonly status: string;
   readonly mark: 'pending' | 'creating' | 'running' | 'ready' | 'failing' | 'terminating' | 'done';
+  /**
+   * What its containers really do, whatever the API reports. `down` means that they lost their
+   * power or are frozen. Absent for a real cluster, of which only the reports are known.
+   */
+  readonly actual?: 'unscheduled' | 'starting' | 'running' | 'failing' | 'down' | 'done';
   readonly readyContainers: number;
   readonly totalContainers: number;
   readonly restarts: number;

@@ -10,6 +10,7 @@ import type { NodeRecord } from '../records.ts';
 import { nodeRecord, objectRecord } from './objects.ts';
 import { podRecord, requestsOf, type Requests } from './pods.ts';
 import { parseKey, type KeyParts, type Stored } from './stored-object.ts';
+import { ContainerReducer } from './containers.ts';
 
 interface Placed extends Requests {
   readonly node: string;
@@ -59,6 +60,7 @@ export class StoreReducer {
     { cpuMilli: number; memoryBytes: number; pods: number }
   >();
   private readonly podKeys = new Map<string, string>();
+  readonly containers = new ContainerReducer();
 
   constructor(keys: KeyStore) {
     this.keys = keys;
@@ -178,6 +180,7 @@ export class StoreReducer {
     if (oldUid !== undefined && (pod === null || oldUid !== uid)) {
       this.place(context, oldUid, undefined);
       this.forget(context, `pod:${oldUid}`);
+      this.containers.forget(oldUid);
     }
 
     if (pod === null) {
@@ -191,7 +194,7 @@ export class StoreReducer {
     const staticUid = pod.metadata?.annotations?.['kubernetes.io/config.mirror'];
     if (staticUid !== undefined && context.podAlias.get(staticUid) !== record.id)
       this.alias(context, staticUid, record.id);
-    context.put(record);
+    context.put(this.containers.withActual(context, record));
 
     const over = isTerminalPhase(record.phase);
     this.place(
@@ -220,6 +223,7 @@ export class StoreReducer {
   private alias(context: ReducerContext, staticUid: string, id: string): void {
     const old = context.podRecordId(staticUid);
     context.podAlias.set(staticUid, id);
+    this.containers.staticUids.set(id, staticUid);
     for (const process of context.podProcesses.get(old) ?? []) context.link(process, id);
     context.podProcesses.delete(old);
   }
