@@ -41,7 +41,7 @@ spec:
             httpGet: {path: /healthz, port: 8080}
             periodSeconds: 2
           lifecycle:
-            preStop: {sleep: {seconds: 5}}
+            preStop: {sleep: {seconds: 10}}
 ---
 apiVersion: v1
 kind: Service
@@ -77,7 +77,7 @@ spec:
             httpGet: {path: /healthz, port: 8080}
             periodSeconds: 2
           lifecycle:
-            preStop: {sleep: {seconds: 5}}
+            preStop: {sleep: {seconds: 10}}
 ---
 apiVersion: v1
 kind: Service
@@ -112,7 +112,7 @@ spec:
             tcpSocket: {port: 6379}
             periodSeconds: 2
           lifecycle:
-            preStop: {sleep: {seconds: 5}}
+            preStop: {sleep: {seconds: 10}}
 ---
 apiVersion: v1
 kind: Service
