@@ -65,6 +65,7 @@ const floors = ['design', 'store', 'pictures', 'figures', 'panels', 'app', 'gall
 const sceneLayers = [
   'history',
   'view',
+  'facts',
   'causes',
   'apps',
   'closeups',

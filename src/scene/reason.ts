@@ -11,6 +11,7 @@ const reasonTexts = defineTexts('reason', {
   'node-True': "It's Ready because its kubelet last reported a healthy status.",
   'node-False': 'It is NotReady because its kubelet reports a problem.',
   'node-Unknown': "It's NotReady because its kubelet has stopped reporting.",
+  'pod-down': "Its containers on {{node}} aren't running. The API lists it as {{status}}.",
   'pod-unconfirmed':
     "It's being deleted, but {{node}} hasn't confirmed that. It may still be running there.",
   'pod-silent':
@@ -78,6 +79,7 @@ export function reasonFor({ machines, nodes, pods, processes }: Tables, id: stri
 }
 
 function reasonForPod(pod: PodRecord, node: NodeRecord | undefined): Sentence {
+  if (pod.actual === 'down') return reasonTexts['pod-down']({ node: pod.node, status: pod.status });
   if (node?.ready === 'Unknown')
     return (
       pod.mark === 'terminating' ? reasonTexts['pod-unconfirmed'] : reasonTexts['pod-silent']

@@ -117,6 +117,7 @@ export class Scene {
   /** Counts events other than idle background activity. */
   interesting = 0;
   private forgottenMs = 0;
+  private latestMoment: { key: string; infrastructure: Infrastructure } | undefined;
 
   constructor(setup: SceneSetup) {
     this.store = new SceneStore();
@@ -127,6 +128,7 @@ export class Scene {
     this.effects = new EffectLog({ trace, store, keys, observations, requests, faults, visits });
     this.stories = new Stories(this.effects, trace, (at) => this.snapshot(at.atMs, at.event));
     this.stored = new StoreReducer(this.keys);
+    this.stored.containers.onChange = (pod) => this.timeline.seeActual(this.context.nowMs, pod);
     this.context = new ReducerContext(this.store, this.trace, setup.epochMs);
     for (const machine of setup.machines) this.context.put(machine);
     for (const { machine, name, program, pid } of setup.processes) {
@@ -478,13 +480,24 @@ export class Scene {
       catalogAt(this.keys, atMs, epochMs),
       this.observations.at(atMs),
       epochMs + atMs,
-      new Infrastructure(
-        this.store.recordsAt(atMs),
-        this.faults.activeAt(atMs),
-        (machine, program) => this.observations.findChange(atMs, machine, program),
-        epochMs,
-      ),
+      this.infrastructureAt(atMs),
     );
+  }
+
+  /** The health line, the outcome and the close-up ask about the same moment, and share its facts. */
+  private infrastructureAt(atMs: number): Infrastructure {
+    const key = `${atMs} ${this.store.changeCount} ${this.faults.all.length}`;
+    if (this.latestMoment?.key === key) return this.latestMoment.infrastructure;
+
+    const infrastructure = new Infrastructure(
+      this.store.recordsAt(atMs),
+      this.faults.activeAt(atMs),
+      (machine, program) => this.observations.findChange(atMs, machine, program),
+      this.context.epochMs,
+      atMs,
+    );
+    this.latestMoment = { key, infrastructure };
+    return infrastructure;
   }
 
   /**
@@ -519,7 +532,7 @@ export class Scene {
       faults: this.faults,
       visits: this.visits,
       requests: this.requests,
-      recordsAt: (time) => this.store.recordsAt(time),
+      infrastructureAt: (time) => this.infrastructureAt(time),
       applicationAt: (time) => this.applicationAt(time),
       eventsOfPod: (pod) =>
         (this.podHistories.get(pod) ?? []).flatMap((id) => this.trace.event(id) ?? []),

@@ -4,7 +4,7 @@ import { applyDiff } from '#scene/history/diff.ts';
 import { shortMachine } from '#scene/history/names.ts';
 import type { SceneRecord } from '#scene/history/records.ts';
 import type { Footage } from './script.ts';
-import { workloadsIn } from '#scene/map/situations.ts';
+import { workloadsIn } from './situations.ts';
 
 const texts = defineTexts('figureEnding', {
   differs:

@@ -26,7 +26,7 @@ import { Schedule } from './schedule.ts';
 import { StepVisitors } from './step-visitors.ts';
 import { applyCaptions, diffBetween, framesToRead, lookUpCaption, repeatsOf } from './stops.ts';
 import { fail, mistakes, type Mistake } from './texts.ts';
-import { workloadsIn } from '#scene/map/situations.ts';
+import { workloadsIn } from './situations.ts';
 import { fixedGroups } from '#scene/timeline/model.ts';
 
 const minuteMs = 60_000;

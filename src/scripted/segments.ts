@@ -18,7 +18,8 @@ import {
   findSituation,
   revisionOf,
   type Situation,
-} from '#scene/map/situations.ts';
+} from './situations.ts';
+import { factsOfRecords } from '#scene/facts/facts.ts';
 
 const texts = defineTexts('figureSegment', {
   exec: 'The command runs inside a container.',
@@ -151,7 +152,7 @@ export class StepSegments {
       return { name: 'restoring', sentence: texts.restoring() };
     if (name === 'updated' && this.isRollback(records))
       return { name: 'restored', sentence: texts.restored() };
-    if (name === 'minority') return this.ofVisitors(situation, records);
+    if (name === 'minority') return this.ofVisitors(records);
 
     // When a machine comes back, all of its containers restart, which isn't about any one pod.
     const isAboutMachine = this.command?.do === 'power' || this.command?.do === 'reboot';
@@ -173,7 +174,7 @@ export class StepSegments {
       );
   }
 
-  private ofVisitors({ sentence }: Situation, records: readonly SceneRecord[]): Detail | undefined {
+  private ofVisitors(records: readonly SceneRecord[]): Detail | undefined {
     const { isBackgroundDemo } = rankRecords(records);
     const visitors = records
       .filter((each) => each.table === 'traffic')
@@ -189,8 +190,8 @@ export class StepSegments {
     );
     if (visitors.length === 0 || !areServed) return undefined;
 
-    const { up, all } = sentence?.params ?? {};
-    return { name: 'serving', sentence: texts.serving({ up: Number(up), all: Number(all) }) };
+    const { together, size } = factsOfRecords(records).etcd;
+    return { name: 'serving', sentence: texts.serving({ up: together.length, all: size }) };
   }
 
   private register(situation: Seen['situation']): Seen {

@@ -17,7 +17,7 @@ import type { Offer } from '#scene/view/offer.ts';
 import type { Setting } from '#scene/settings/setting.ts';
 import type { Sentence } from '#scene/history/sentences.ts';
 import type { Hop } from '#scene/story/hops.ts';
-import type { Story } from '#scene/story/story.ts';
+import type { Story, Result } from '#scene/story/story.ts';
 import type { Stored } from '#scene/history/reducers/stored-object.ts';
 import type { KeyMomentQuery } from '#scene/key-moment.ts';
 import type { Moment } from '#scene/history/moments.ts';
@@ -27,6 +27,7 @@ import type { Playhead } from './playback/playhead.ts';
 import type { Cost } from '#scene/timeline/costs.ts';
 import type { Interval, TimelineQuestion } from '#scene/timeline/model.ts';
 import type { MechanismCloseUps } from '#scene/map/mechanism.ts';
+import type { WorkloadOutcome } from '#scene/map/workload-outcomes.ts';
 
 /**
  * Identifies a story step in a link. It uses neither event ids nor step numbers, because those
@@ -549,6 +550,10 @@ export interface Outcome {
   /** The open entry, and where things stand for it. */
   readonly root?: EventId | undefined;
   readonly sentence?: Sentence | undefined;
+  /** For a fault that took pods from the user's workloads, a row for each of them, worst first. */
+  readonly workloads?: readonly WorkloadOutcome[] | undefined;
+  /** What replaces the results that aren't true at this moment, by their entries' roots. */
+  readonly results?: Readonly<Record<EventId, Result>> | undefined;
   /** The mechanism of the latest fault from a button or a menu, with that fault's entry. */
   readonly closeUp?: (MechanismCloseUps & { readonly root: EventId }) | undefined;
 }

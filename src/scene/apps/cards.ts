@@ -1,7 +1,7 @@
 // A workload as a card: its pods by version, its health, the objects that it uses and the policies
 // around it.
 import { nextTime, parseSchedule } from '#api/batch/cron-schedule.ts';
-import type { DaemonSet, Deployment, StatefulSet } from '#api/generated/apps-v1.ts';
+import type { Deployment, StatefulSet } from '#api/generated/apps-v1.ts';
 import type { HorizontalPodAutoscaler } from '#api/generated/autoscaling-v2.ts';
 import type { CronJob, Job } from '#api/generated/batch-v1.ts';
 import type { PersistentVolumeClaim, Pod, PodSpec } from '#api/generated/core-v1.ts';
@@ -21,11 +21,15 @@ import {
   isReady,
   type Application,
   type Workload,
+  wantedOf,
+  isLasting,
 } from '../view/application.ts';
 import { append, parseRef, refOf, type Entry, type Ref } from '../view/catalog.ts';
 import { dataChipOf } from './database-storage.ts';
 import type { Card, Chip, Drawn, PolicyBoundary, Health, PodMark, PodSet } from './graph.ts';
 import { referencesOf, valueAt, type Reference } from '../view/relations.ts';
+import { factsOf } from '../facts/facts.ts';
+import { workloadFacts } from '../facts/workload.ts';
 
 const maxListedPods = 48;
 const maxRuns = 5;
@@ -52,13 +56,6 @@ export function imagesOf(spec: PodSpec | undefined): string {
   );
 
   return others.length === 0 ? first : `${first} +${others.length}`;
-}
-
-/** The number of pods that a workload should have. For a Job, the number of completions. */
-export function wantedOf({ kind, object }: Workload): number {
-  if (kind === 'DaemonSet') return (object as DaemonSet).status?.desiredNumberScheduled ?? 0;
-  if (kind === 'Job') return (object as Job).spec?.completions ?? 1;
-  return (object as Deployment).spec?.replicas ?? 1;
 }
 
 interface Version {
@@ -95,7 +92,11 @@ function versionsOf({ catalog }: Application, workload: Workload): readonly Vers
   return [...others, { owner: undefined, isCurrent: true, pods: byHash.get(current) ?? [] }];
 }
 
-function setsOf(workload: Workload, versions: readonly Version[]): readonly PodSet[] {
+function setsOf(
+  app: Application,
+  workload: Workload,
+  versions: readonly Version[],
+): readonly PodSet[] {
   const shown = versions.filter(({ isCurrent, pods }) => isCurrent || pods.length > 0);
   const kind =
     { Deployment: 'ReplicaSet', StatefulSet: 'revision', DaemonSet: 'revision' }[workload.kind] ??
@@ -116,7 +117,9 @@ function setsOf(workload: Workload, versions: readonly Version[]): readonly PodS
       kind: kind as PodSet['kind'],
       age: shown.length === 1 ? 'only' : age,
       image: imagesOf(isCurrent ? workload.spec : pods[0]?.object.spec),
-      pods: listed.slice(0, maxListedPods).map(({ object }) => markOf(object)),
+      pods: listed
+        .slice(0, maxListedPods)
+        .map(({ object, uid }) => ({ ...markOf(object), actual: factsOf(app).pod(uid)?.actual })),
       more: Math.max(0, pods.length - maxListedPods),
       planned: 0,
     };
@@ -180,9 +183,13 @@ export function healthOf(
   return { health: wanted === 0 ? 'stopped' : 'ready', ready, wanted };
 }
 
+/** The pods of a workload's current version. */
+export const currentPodsOf = (app: Application, workload: Workload): readonly Entry<Pod>[] =>
+  versionsOf(app, workload).at(-1)?.pods ?? [];
+
 /** How many pods of the current version are ready, out of those that the update will replace. */
 export function progressOf(app: Application, workload: Workload): Pick<Card, 'ready' | 'wanted'> {
-  const current = versionsOf(app, workload).at(-1)?.pods ?? [];
+  const current = currentPodsOf(app, workload);
   const kept = workload.pods.filter((pod) => !current.includes(pod) && isHeldBack(workload, pod));
   return { ready: current.filter(isReady).length, wanted: wantedOf(workload) - kept.length };
 }
@@ -366,9 +373,22 @@ function minutesToNextRun(app: Application, cronJob: CronJob): number | undefine
   return leftMs === undefined ? undefined : Math.ceil(leftMs / 60_000);
 }
 
+/** Like `healthOf`, but without the pods that are only reported to be ready. */
+function actualHealthOf(app: Application, workload: Workload): ReturnType<typeof healthOf> {
+  const reported = healthOf(app, workload);
+  const { serving } = workloadFacts(app, workload);
+  if (serving >= reported.ready || !isLasting(workload)) return reported;
+
+  return {
+    ...reported,
+    ready: serving,
+    health: reported.health === 'ready' ? 'starting' : reported.health,
+  };
+}
+
 /** The data of a workload's card in the picture. */
 export function cardOf(app: Application, workload: Workload): Card {
-  const health = healthOf(app, workload);
+  const health = actualHealthOf(app, workload);
   const isCronJob = workload.kind === 'CronJob';
   const most = autoscalersOf(app, workload)[0]?.object.spec?.maxReplicas ?? health.wanted;
   const jobs = isCronJob
@@ -381,7 +401,7 @@ export function cardOf(app: Application, workload: Workload): Card {
     shape: 'card',
     // Leave room for a rolling update's default surge of 25%.
     places: workload.kind === 'Deployment' ? most + Math.ceil(most / 4) : most,
-    sets: isCronJob ? [] : setsOf(workload, versionsOf(app, workload)),
+    sets: isCronJob ? [] : setsOf(app, workload, versionsOf(app, workload)),
     runs: jobs.slice(-maxRuns).map((job) => ({ ...drawn(job), health: jobHealth(job.object) })),
     nextInMinutes: isCronJob ? minutesToNextRun(app, workload.object as CronJob) : undefined,
     chips: chipsOf(app, workload),

@@ -19,6 +19,7 @@ export interface Drawn {
 
 /** One pod on its workload's card. */
 export type PodMark = Pick<PodRecord, 'id' | 'name' | 'node' | 'mark' | 'status' | 'restarts'> & {
+  readonly actual?: PodRecord['actual'] | undefined;
   readonly ref: Ref;
 };
 

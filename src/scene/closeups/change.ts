@@ -58,6 +58,8 @@ const maxLength = 70;
 const contextLength = 16;
 const meaningfulIfEmpty = ['emptyDir', 'podSelector', 'namespaceSelector'];
 const maxLines = 11;
+/** A later variable or source wins, init containers run in turn, and the first rule that matches decides. */
+const orderedLists = ['env', 'envFrom', 'initContainers', 'containers', 'rules', 'sources'];
 
 const isNested = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' &&
@@ -119,7 +121,16 @@ function diffItems(
     diffItem(item, undefined, [...path, String(after.length + at)]),
   );
 
-  return [...removed, ...changed];
+  if (removed.length + changed.length > 0 || !orderedLists.includes(path.at(-1) ?? ''))
+    return [...removed, ...changed];
+
+  // Only the order has changed, so the first item that moved leaves its place and takes the new one.
+  const from = before.findIndex((item, at) => !sameJson(item, after[at]));
+  const to = after.findIndex((item) => sameJson(item, before[from]));
+  return [
+    ...diffItem(before[from], undefined, [...path, String(from)]),
+    ...diffItem(undefined, before[from], [...path, String(to)]),
+  ];
 }
 
 /** An item has a dash in place of a heading. A changed item starts with an unchanged field. */

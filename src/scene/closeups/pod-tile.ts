@@ -5,13 +5,14 @@ import { podRecord } from '../history/reducers/pods.ts';
 import type { PodRecord } from '../history/records.ts';
 import { shortMachine, shortPod } from '../history/names.ts';
 import type { Snapshot } from '../view/snapshot.ts';
+import { factsOf } from '../facts/facts.ts';
 
 export interface PodTile {
   /** `namespace/name` */
   readonly key: string;
   /** The short name, such as `web-q81z`. */
   readonly name: string;
-  /** `dead` means that its machine has no power, regardless of what the API still reports. */
+  /** `dead` means that its processes are gone or frozen, regardless of what the API still reports. */
   readonly state: PodRecord['mark'] | 'dead';
   /** The STATUS column of `kubectl get pods`. */
   readonly status: string;
@@ -24,7 +25,7 @@ export interface PodTile {
 
 export function podTile(snapshot: Snapshot, pod: Pod): PodTile {
   const { namespace, name, mark, status, node, owner } = podRecord(pod, '', snapshot.epochMs);
-  const isDead = snapshot.records('machine').some((each) => each.name === node && !each.on);
+  const isDead = factsOf(snapshot).pod(pod.metadata.uid ?? '')?.actual === 'down';
   return {
     key: `${namespace}/${name}`,
     name: shortPod(name),

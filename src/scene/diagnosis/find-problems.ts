@@ -19,9 +19,16 @@ import { quoteObjects } from './object-errors.ts';
 import { describeOutages } from '../view/infrastructure.ts';
 import type { Application } from '../view/application.ts';
 import { healthOf } from '../apps/cards.ts';
-import { parseRef, type Ref } from '../view/catalog.ts';
+import { parseRef, type Ref, type Entry } from '../view/catalog.ts';
 import { rankApplication } from '../view/subject.ts';
-import { describe, type Finding, type Problem, type Rule } from './problem.ts';
+import {
+  describe,
+  type Finding,
+  type Problem,
+  type Rule,
+  isOfCluster,
+  mayExplain,
+} from './problem.ts';
 import { autoscalerAtLimit } from './rules/workloads/autoscaler-at-limit.ts';
 import { autoscalerWithoutMetrics } from './rules/workloads/autoscaler-without-metrics.ts';
 import { autoscalerWithoutRequests } from './rules/workloads/autoscaler-without-requests.ts';
@@ -86,6 +93,8 @@ import { wrongServicePort } from './rules/network/wrong-service-port.ts';
 import { wrongTargetPort } from './rules/network/wrong-target-port.ts';
 import { ofUnfinishedRollout } from '../settings/rollouts.ts';
 import { withoutRepeats } from '../settings/setting.ts';
+import { describeUnserved, usersWorkloads } from '../facts/workload.ts';
+import { concerns } from './routes.ts';
 
 /**
  * All rules in the order in which they run. A rule for a cause must come before those for its
@@ -214,17 +223,34 @@ function levelOf(app: Application, rule: Rule, finding: Finding): Found['level']
 
 const refsOf = ({ about, affects = [] }: Finding): readonly Ref[] => [about.ref, ...affects];
 
+const isCause = ({ level, install }: Found): boolean => level === 'broken' || install !== undefined;
+
+/** A fault of the cluster affects workloads, but says nothing about why one of their pods crashes. */
+function podsExplainedBy(app: Application, found: Found): readonly Entry[] {
+  const { explainedPods, explains = [] } = found;
+  if (explainedPods !== undefined) return explainedPods;
+
+  const refs = isCause(found) && !isOfCluster(found) ? [...refsOf(found), ...explains] : explains;
+  return app.workloads
+    .flatMap(({ ref, pods }) => (refs.includes(ref) ? pods : []))
+    .filter((pod) => isOfCluster(found) || mayExplain(found, pod));
+}
+
 function runRules(app: Application, applied: readonly Rule[]): readonly Found[] {
   const all: Found[] = [];
   const explained = new Set<Ref>();
+  const explainedPods = new Set<Ref>();
+  const isExplained = ({ about, pod }: Finding) =>
+    pod ? explainedPods.has(pod.ref) : explained.has(about.ref);
+
   for (const rule of applied) {
     const found = [...rule.find(app, all)]
-      .filter(({ about }) => rule.isSymptom !== true || !explained.has(about.ref))
+      .filter((finding) => rule.isSymptom !== true || !isExplained(finding))
       .map((finding) => ({ ...finding, rule, level: levelOf(app, rule, finding) }));
 
     for (const each of found) {
-      const isCause = each.level === 'broken' || each.install !== undefined;
-      for (const ref of [...(isCause ? refsOf(each) : []), ...(each.explains ?? [])])
+      for (const { ref } of podsExplainedBy(app, each)) explainedPods.add(ref);
+      for (const ref of [...(isCause(each) ? refsOf(each) : []), ...(each.explains ?? [])])
         explained.add(ref);
     }
 
@@ -324,8 +350,42 @@ function foldWaiting(app: Application, found: readonly Found[]): readonly Found[
   return all;
 }
 
-const canBeRoot = ({ level, install, rule }: Found): boolean =>
-  level === 'broken' || install !== undefined || rule === noEndpoints;
+/** The control plane's failure keeps a Service from recovering, but isn't why it has no pods. */
+const canBeRoot = (found: Found): boolean =>
+  (isCause(found) && found.about.kind !== 'Cluster') || found.rule === noEndpoints;
+
+/** These find a call that can't succeed. It's only a warning until visitors are seen to depend on it. */
+const brokenCalls = [wrongTargetPort, wrongServicePort, lookupFails, noEndpoints, callsFail];
+
+/** "Requests keep failing" gives way to a known cause on their path, and lends it its level. */
+function foldFailingRequests(found: readonly Found[]): readonly Found[] {
+  let all = found;
+  for (const symptom of found) {
+    const { failsAlong: path, facts = [] } = symptom;
+    const cause =
+      path &&
+      all.find(
+        (each) =>
+          brokenCalls.includes(each.rule) && each.level === 'warning' && concerns(each, path),
+      );
+    if (cause === undefined) continue;
+
+    const proven: Found = { ...cause, level: 'broken', certainty: 'known', facts };
+    all = all.filter((each) => each !== symptom).map((each) => (each === cause ? proven : each));
+  }
+
+  return all;
+}
+
+/** Of a workload's problems, the one that keeps its pods off the nodes blocks it now, so it comes first. */
+function blockersFirst(found: readonly Found[]): readonly Found[] {
+  const placeOf = (each: Found) =>
+    each.blocksScheduling
+      ? found.findIndex(({ about }) => about.ref === each.about.ref) - 0.5
+      : found.indexOf(each);
+
+  return found.toSorted((a, b) => placeOf(a) - placeOf(b));
+}
 
 function withEffect(cause: Found, effect: Found): Found {
   return {
@@ -352,6 +412,8 @@ function toProblem(app: Application, found: Found): Problem {
   const { rule, level, about, field = [], against, title, sentence, outages = [] } = found;
   const { evidence, why, install, repair, consequences = [] } = found;
   const quote = quoteComponent(app, found);
+  const affected = usersWorkloads(app).filter(({ ref }) => found.affects?.includes(ref));
+  const unserved = isOfCluster(found) ? describeUnserved(app, affected) : undefined;
   const facts = [...describeOutages(outages), ...(found.facts ?? []), ...(quote?.facts ?? [])];
   return {
     rule: rule.name,
@@ -367,6 +429,7 @@ function toProblem(app: Application, found: Found): Problem {
     settings: settingsOf(app, found),
     evidence: quote?.evidence ?? evidence ?? quoteObjects(app, found),
     consequences: [
+      ...(unserved ? [unserved] : []),
       ...consequences,
       ...(level === 'broken' ? findConsequences(app, refsOf(found)) : []),
     ],
@@ -396,7 +459,9 @@ export function examine(app: Application, youngMs = settlingMs, applied = rules)
   const settled = found.filter((each) => !isYoung(each));
   const isOfDemo = ({ object }: Problem) =>
     Number(rankApplication(app).isBackgroundDemo(parseRef(object)));
-  const problems = foldWaiting(app, mergeSteps(mergeCauses(settled)))
+  const problems = blockersFirst(
+    foldWaiting(app, foldFailingRequests(mergeSteps(mergeCauses(settled)))),
+  )
     .map((each) => toProblem(app, each))
     .sort((a, b) => levels.indexOf(a.level) - levels.indexOf(b.level) || isOfDemo(a) - isOfDemo(b));
 

@@ -12,9 +12,11 @@ import { findOpenProbe } from './probes.ts';
 import type { Problem } from './problem.ts';
 import { elected } from '../closeups/subject.ts';
 import { findEmptyEtcd } from './cluster-rules/etcd-started-empty.ts';
-import { leadershipOf } from './cluster-rules/no-leader.ts';
-import { decideChanges, readControlPlane } from './control-plane.ts';
+
 import { isStillResponding, measureAnswers, recentStatus, type Answered } from './visitors.ts';
+import { factsOf, type Facts } from '../facts/facts.ts';
+import { describeUnserved, usersWorkloads, workloadFacts } from '../facts/workload.ts';
+import { sumOf } from '../history/request-counts.ts';
 
 const texts = defineTexts('health', {
   well: 'All pods are ready',
@@ -36,7 +38,7 @@ const texts = defineTexts('health', {
   young: 'Checking…',
   // This says nothing about whether a controller acts on a write, which isn't measured.
   changes: 'etcd still accepts writes',
-  noPodReady: 'No pod of {{names}} is serving',
+  also: 'Also',
   podsRun: { one: 'One pod is still running', other: '{{count}} pods are still running' },
 });
 
@@ -66,7 +68,7 @@ export interface ClusterHealth {
   /** What is wrong, and then what still works. The sentences have no trailing periods. */
   readonly line: readonly Sentence[];
   /** Whether a write from the laptop succeeds. */
-  readonly changes: ReturnType<typeof decideChanges>;
+  readonly changes: Facts['changes'];
   readonly answered: Answered;
   readonly stillWorks: readonly Sentence[];
 }
@@ -77,12 +79,12 @@ function findUnsettledCluster(app: Application): Sentence | undefined {
   if (infrastructure.machines.length === 0)
     return catalog.list('Node').length + app.workloads.length === 0 ? texts.unread() : undefined;
 
-  const { etcd, servers } = readControlPlane(infrastructure);
+  const { etcd, servers } = factsOf(infrastructure);
   if (etcd.state === 'absent') return texts.noCluster();
   if (etcd.state === 'electing') return texts.electing();
   if (servers.length === 0) return texts.clusterStarts();
 
-  const program = elected.find((each) => leadershipOf(app, each) !== 'led');
+  const program = elected.find((each) => factsOf(app).leadership(each) !== 'led');
   if (program !== undefined) return texts.takeover({ program });
 
   const isNodeReady = catalog
@@ -115,6 +117,11 @@ function findUnsettledWorkload(app: Application): Sentence | undefined {
         : texts.starting({ name, ready, wanted });
     }
 
+    // A container has stopped, and its kubelet has yet to report that.
+    const { serving } = workloadFacts(app, workload);
+    if (health === 'ready' && isLasting(workload) && serving < wanted)
+      return texts.starting({ name, ready: serving, wanted });
+
     const probe = isOwn(workload) ? findOpenProbe(app, workload) : undefined;
     if (probe !== undefined)
       return (probe === 'failing' ? texts.probeFails : texts.probeWaits)({ name });
@@ -132,15 +139,6 @@ const isOfCluster = ({ object }: Problem): boolean => object.includes('//');
 function scopeOf(app: Application, first: Problem | undefined): Scope {
   const includesDemo = first !== undefined && isOfCluster(first);
   return (entry) => includesDemo || !rankApplication(app).isBackgroundDemo(entry);
-}
-
-/** Counts the reader's pods that are ready and whose containers run on a machine with power. */
-function countRunningPods({ workloads, infrastructure }: Application, isInScope: Scope): number {
-  return workloads
-    .flatMap((workload) => (isOwn(workload) && isInScope(workload) ? workload.pods : []))
-    .filter((pod) => isReady(pod) && !infrastructure.haltedPods.has(pod.id))
-    .filter(({ object }) => infrastructure.outagesOf(object.spec?.nodeName ?? '', '').length === 0)
-    .length;
 }
 
 /**
@@ -233,30 +231,32 @@ function describeRest(
   return count > 0 ? texts.podsRun({ count }) : undefined;
 }
 
-/** During a fault of the cluster, how the demo shop is doing matters only if the user's own app is well. */
+/**
+ * During a fault of the cluster, the user's own app matters more than the demo shop. What follows
+ * the headline reads as its effect, so a problem with a cause of its own is set apart.
+ */
 function describeOwnTrouble(app: Application, first: Problem, problems: readonly Problem[]) {
-  const isBesideDemo = rankApplication(app).demo === 'background';
-  if (!isBesideDemo || !isOfCluster(first)) return undefined;
+  if (rankApplication(app).demo !== 'background' || !isOfCluster(first)) return undefined;
 
-  const own = app.workloads.filter((each) => isOwn(each) && !rankApplication(app).isDemo(each));
-  const stopped = own.filter(
-    (workload) =>
-      isLasting(workload) &&
-      workload.pods.length > 0 &&
-      countRunningPods(app, (each) => each === workload) === 0,
-  );
-  if (stopped.length > 0) return texts.noPodReady(nameSome(stopped));
-
-  return problems.find(
+  const own = usersWorkloads(app);
+  const separate = problems.filter(
     ({ level, object }) => level !== 'note' && own.some(({ ref }) => ref === object),
-  )?.headline;
+  );
+  const hit = own
+    .filter(({ ref }) => separate.every(({ object }) => object !== ref))
+    .filter(({ ref }) => problems.some((each) => isOfCluster(each) && each.affects.includes(ref)));
+
+  return (
+    describeUnserved(app, hit) ??
+    (separate[0] && joinSentences([texts.also(), separate[0].headline], ': '))
+  );
 }
 
 /** Pods that have finished or are being deleted aren't expected to be ready. */
-function describeAllClear({ catalog, infrastructure }: Application, hasNotes: boolean): Sentence {
-  if (infrastructure.machines.length === 0) return texts.nothingSeen();
+function describeAllClear(app: Application, hasNotes: boolean): Sentence {
+  if (app.infrastructure.machines.length === 0) return texts.nothingSeen();
 
-  const pods = catalog.list('Pod').filter(isAlive);
+  const pods = app.catalog.list('Pod').filter(isAlive);
   const ready = pods.filter(isReady).length;
   if (ready < pods.length) return texts.someReady({ ready, count: pods.length });
   return hasNotes ? texts.wellSoFar() : texts.well();
@@ -264,7 +264,7 @@ function describeAllClear({ catalog, infrastructure }: Application, hasNotes: bo
 
 /** An open path to etcd doesn't prove that a write succeeds, if there is evidence against it. */
 function judgeChanges(app: Application): ClusterHealth['changes'] {
-  const changes = decideChanges(app.infrastructure);
+  const changes = factsOf(app).changes;
   const isRefused = app.observed.components.refusals.some(({ machine }) => machine === 'laptop');
   return changes === 'work' && (isRefused || findEmptyEtcd(app)) ? 'unknown' : changes;
 }
@@ -283,7 +283,8 @@ export function evaluateHealth(
 
   const changes = judgeChanges(app);
   const { answered, sentence: traffic } = describeTraffic(app, isInScope);
-  const count = countRunningPods(app, isInScope);
+  const own = usersWorkloads(app);
+  const count = sumOf(own, (each) => workloadFacts(app, each).running);
   const stillWorks: Sentence[] = [];
   if (count > 0) stillWorks.push(texts.podsRun({ count }));
   if (traffic !== undefined && answered === 'all') stillWorks.push(traffic);
@@ -292,10 +293,8 @@ export function evaluateHealth(
   const facts = { changes, answered, stillWorks };
 
   if (first !== undefined) {
-    const lasting = app.workloads.filter(
-      (each) => isOwn(each) && isInScope(each) && isLasting(each),
-    );
-    const isStopped = first.level === 'broken' && lasting.length > 0 && count === 0;
+    const servesNothing = own.every((each) => workloadFacts(app, each).serving === 0);
+    const isStopped = first.level === 'broken' && own.some(isLasting) && servesNothing;
     const isBlocked = changes === 'fail' && first.level === 'broken';
     const state = isBlocked || isStopped || answered === 'none' ? 'down' : 'degraded';
     const rest =

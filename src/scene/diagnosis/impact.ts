@@ -11,9 +11,10 @@ import type {
   SceneRecord,
 } from '../history/records.ts';
 import type { Sentence } from '../history/sentences.ts';
-import { etcdAfter, separates } from '../history/etcd-group.ts';
 import { jobOf } from '../history/well-known.ts';
 import { rankRecords, worstLossFirst } from '../view/subject.ts';
+import { readEtcd } from '../facts/etcd.ts';
+import { factsOfRecords } from '../facts/facts.ts';
 
 const forecastTexts = defineTexts('forecast', {
   majority: 'Without it, etcd still has quorum: {{left}} of {{all}} members.',
@@ -139,7 +140,7 @@ function forecastProcess(
 }
 
 function forecastEtcd(records: readonly SceneRecord[], machine: string): readonly Sentence[] {
-  const { members, together, needed } = etcdAfter(records, { machine });
+  const { members, together, needed } = readEtcd(records, machine);
   if (!members.includes(machine)) return [];
 
   const loss = together.length === 0 ? forecastTexts['no-member'] : forecastTexts['no-majority'];
@@ -153,12 +154,9 @@ function forecastEtcd(records: readonly SceneRecord[], machine: string): readonl
 
 function forecastApi(records: readonly SceneRecord[], machine: string): Sentence {
   const servers = processesNamed(records, 'kube-apiserver');
-  const isCutOff = (server: ProcessRecord) =>
-    records.some(
-      (each) => each.table === 'fault' && separates(each.rule, 'laptop', server.machine),
-    );
+  const facts = factsOfRecords(records);
   const left = countOthers(
-    servers.filter((server) => !isCutOff(server)),
+    servers.filter((server) => facts.reaches('laptop', server.machine)),
     machine,
   );
 
@@ -173,13 +171,9 @@ function forecastServices(
   records: readonly SceneRecord[],
   isLost: (pod: PodRecord) => boolean,
 ): readonly Sentence[] {
-  const off = new Set(
-    records.flatMap((record) => (record.table === 'machine' && !record.on ? [record.name] : [])),
-  );
-  const ready = records.filter(
-    (record): record is PodRecord =>
-      record.table === 'pod' && record.mark === 'ready' && !off.has(record.node),
-  );
+  const ready = records
+    .filter((each) => each.table === 'pod')
+    .filter(factsOfRecords(records).isServing);
 
   const { rankOf, locate } = rankRecords(records);
   const losses = records
@@ -208,8 +202,7 @@ function forecastSuccessor(
 ): readonly Sentence[] {
   // These depend on the pod's own kubelet, which must run it or confirm that it has stopped.
   const needsKubelet = isStatic || owner?.kind === 'StatefulSet' || owner?.kind === 'DaemonSet';
-  const isOff = records.some((each) => each.table === 'machine' && each.name === node && !each.on);
-  if (needsKubelet && isOff) return [];
+  if (needsKubelet && factsOfRecords(records).node(node).outages.length > 0) return [];
 
   if (isStatic) return [forecastTexts['static-pod']()];
   if (isTerminalPhase(phase)) return [];

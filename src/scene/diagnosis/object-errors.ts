@@ -3,7 +3,14 @@ import type { Pod } from '#api/generated/core-v1.ts';
 import { findErrorLine } from '../apps/pod-interior.ts';
 import { isReady, type Application } from '../view/application.ts';
 import type { Entry } from '../view/catalog.ts';
-import { livePods, recentEnd, type Finding, type Problem } from './problem.ts';
+import {
+  livePods,
+  recentEnd,
+  type Finding,
+  type Problem,
+  isOfCluster,
+  mayExplain,
+} from './problem.ts';
 
 type Evidence = NonNullable<Problem['evidence']>;
 
@@ -46,7 +53,7 @@ function* errorsOf(app: Application, finding: Finding): Iterable<Evidence> {
     if (entry.kind !== 'Pod' && against === undefined) yield* warningOf(app, entry);
 
   for (const workload of app.workloads.filter(({ ref }) => refs.includes(ref))) {
-    const pod = livePods(workload).find((each) => !isReady(each));
+    const pod = livePods(workload).find((each) => !isReady(each) && mayExplain(finding, each));
     if (pod !== undefined) yield* errorsOfPod(app, pod);
   }
 
@@ -61,10 +68,9 @@ function* errorsOf(app: Application, finding: Finding): Iterable<Evidence> {
 
 /** Undefined if there is no error, or if the finding's sentence already contains it. */
 export function quoteObjects(app: Application, finding: Finding): Evidence | undefined {
-  const { about, level, isRisk, sentence } = finding;
+  const { level, isRisk, sentence } = finding;
   // Nothing has to be failing for a note or a risk, so an error nearby may be unrelated.
-  if (level === 'note' || isRisk === true || /^(Node|Cluster|Machine)$/.test(about.kind))
-    return undefined;
+  if (level === 'note' || isRisk === true || isOfCluster(finding)) return undefined;
 
   const [error] = errorsOf(app, finding);
   const { message } = sentence.params;

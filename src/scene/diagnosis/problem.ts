@@ -21,6 +21,7 @@ import {
 import { refOf, type Entry, type Ref } from '../view/catalog.ts';
 import type { Field } from '../view/relations.ts';
 import type { Setting } from '../settings/setting.ts';
+import { factsOf } from '../facts/facts.ts';
 
 /** A field of an object. */
 interface FieldLocation {
@@ -120,6 +121,12 @@ export interface Finding
   readonly outages?: readonly Outage[];
   /** Objects whose symptoms it accounts for, although it does not list them as affected. */
   readonly explains?: readonly Ref[];
+  /** The pods that it accounts for. `podsExplainedBy` in find-problems.ts has the default. */
+  readonly explainedPods?: readonly Entry<Pod>[];
+  /** The pod that shows a symptom. Only a cause that explains this pod hides the finding. */
+  readonly pod?: Entry<Pod>;
+  /** It keeps pods from getting a node. Any other cause comes into play only after that. */
+  readonly blocksScheduling?: boolean;
   /** Findings of one rule with the same `cause` are one problem, with a consequence for each. */
   readonly cause?: string | undefined;
   /**
@@ -131,6 +138,8 @@ export interface Finding
    * Services that the object is waiting for. If one is dead, that Service's problem is the cause.
    */
   readonly waitsFor?: readonly Ref[];
+  /** It only says that requests fail, somewhere among these objects. */
+  readonly failsAlong?: ReadonlySet<Ref> | undefined;
   /** How it's listed under that problem. By default, the object "is waiting for it". */
   readonly asConsequence?: Sentence;
 }
@@ -164,6 +173,16 @@ export const partOfMachine = (name: string): Finding['about'] => ({
   namespace: '',
   name,
 });
+
+/** Whether a finding is about a node or the control plane, rather than about an application. */
+export const isOfCluster = ({ about }: Finding): boolean =>
+  /^(Node|Cluster|Machine)$/.test(about.kind);
+
+/** Whether the pod has come far enough for the finding to matter to it. */
+export const mayExplain = (
+  { blocksScheduling = false }: Finding,
+  { object }: Entry<Pod>,
+): boolean => blocksScheduling === (object.spec?.nodeName === undefined);
 
 /** A repair that sets one field. */
 export const setField = (
@@ -237,6 +256,18 @@ function failedAttempt(app: Application, workload: Workload): readonly Entry<Pod
     .slice(-1);
 }
 
+/** The status of a pod on a lost node is stale, so any other pod is the better witness. */
+export function reportedFirst(
+  app: Application,
+  pods: readonly Entry<Pod>[],
+): readonly Entry<Pod>[] {
+  if (app.infrastructure.outages.length === 0) return pods;
+
+  const isLost = ({ object }: Entry<Pod>) =>
+    factsOf(app).node(object.spec?.nodeName ?? '').outages.length > 0;
+  return pods.toSorted((a, b) => Number(isLost(a)) - Number(isLost(b)));
+}
+
 export interface RunningContainer extends ContainerAt {
   readonly workload: Workload;
   readonly pod: Entry<Pod>;
@@ -253,7 +284,10 @@ export function* containersWhere(
 ): Iterable<RunningContainer> {
   for (const workload of app.workloads) {
     const found = new Set<string>();
-    for (const pod of [...livePods(workload), ...failedAttempt(app, workload)]) {
+    for (const pod of [
+      ...reportedFirst(app, livePods(workload)),
+      ...failedAttempt(app, workload),
+    ]) {
       const { spec, status: { initContainerStatuses = [], containerStatuses = [] } = {} } =
         pod.object;
 

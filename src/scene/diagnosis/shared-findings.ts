@@ -2,6 +2,7 @@
 import { defineTexts } from '#actions/text.ts';
 import { isOwn, type Application } from '../view/application.ts';
 import type { Ref } from '../view/catalog.ts';
+import { isUnserved } from '../facts/workload.ts';
 
 const texts = defineTexts('consequence', {
   noAnswer: 'kubectl gets no response',
@@ -28,9 +29,14 @@ export function isStarting({ infrastructure, nowMs }: Application): boolean {
 export const systemWorkloads = ({ workloads }: Application): readonly Ref[] =>
   workloads.filter((workload) => !isOwn(workload)).map(({ ref }) => ref);
 
+/** The user's workloads that serve nothing, and can't recover while the control plane is down. */
+export const heldUpWorkloads = (app: Application): readonly Ref[] =>
+  app.workloads.filter((each) => isOwn(each) && isUnserved(app, each)).map(({ ref }) => ref);
+
 /** The parts of a finding that apply when the cluster can't accept writes. */
 export const withoutWrites = (app: Application) => ({
   consequences: [texts.noAnswer(), texts.noLeader(), texts.notReplaced()],
   explains: systemWorkloads(app),
+  affects: heldUpWorkloads(app),
   commands: [],
 });

@@ -1,7 +1,8 @@
 // The results of the visitors' requests over the last few seconds.
 import type { Application } from '../view/application.ts';
-import type { TrafficRecord } from '../history/records.ts';
+import type { TrafficRecord, PodRecord } from '../history/records.ts';
 import { sumOf } from '../history/request-counts.ts';
+import { factsOf } from '../facts/facts.ts';
 
 /** How many of the visitors' requests get a response. `unmeasured`: no requests are being sent. */
 export type Answered = 'all' | 'some' | 'none' | 'unmeasured';
@@ -67,11 +68,17 @@ export function measureAnswers(
 
 /**
  * Whether a target's recent successes still hold. They don't if its Service has no endpoints by now,
- * or if all of them came before the latest outage.
+ * if a pod of its app is down but still gets requests, or if all of them came before the latest outage.
  */
 export function isStillResponding(app: Application, target: string): boolean {
   const service = app.serviceNamed(target);
   if (service === undefined || app.endpointsOf(service).length === 0) return false;
+
+  // A request to a dead pod takes seconds to time out, and until then only successes are counted.
+  const facts = factsOf(app);
+  const isOverstated = (pod: PodRecord) => pod.mark === 'ready' && !facts.isServing(pod);
+  const pods = app.infrastructure.records.filter((each) => each.table === 'pod');
+  if (pods.some((pod) => pod.namespace === service.namespace && isOverstated(pod))) return false;
 
   // A result covers the second before it.
   const sinceMs = Math.max(0, ...app.infrastructure.outages.map((each) => each.sinceMs + 1000));

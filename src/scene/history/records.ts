@@ -149,6 +149,8 @@ export interface PodRecord {
   readonly isStatic: boolean;
   /** The scheduler is removing it to make room for another. */
   readonly isPreempted?: true;
+  /** It's being deleted because it no longer tolerates its node's taint. */
+  readonly isEvicted?: true;
   /** One of its containers reads a terminal, as after `kubectl run -it`. */
   readonly isInteractive?: true;
   readonly createdMs: number;

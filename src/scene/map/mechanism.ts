@@ -2,14 +2,13 @@
 import { clocksModel, type ClocksModel } from '../closeups/workloads/clocks.ts';
 import { electionWithin, type ElectionModel } from '../closeups/control-plane/election.ts';
 import { leaseModel, type LeaseModel } from '../closeups/control-plane/lease.ts';
-import { etcdGroupOf } from '../closeups/control-plane/members.ts';
 import { elected, type ElectedProgram } from '../closeups/subject.ts';
-import { findBlockedWay } from '../diagnosis/control-plane.ts';
-import { isolates } from '../history/etcd-group.ts';
 import type { LoggedFault } from '../history/fault-log.ts';
 import { findCrash, type Effect } from '../story/effects/effect.ts';
 import { justBeforeMs } from '../story/hops.ts';
 import type { Snapshot } from '../view/snapshot.ts';
+import { factsOf } from '../facts/facts.ts';
+import { isOwn } from '../view/application.ts';
 
 export interface Mechanism {
   /** When the fault began, in virtual milliseconds. */
@@ -18,7 +17,7 @@ export interface Mechanism {
   readonly hitsEtcd: boolean;
   /** The component that has lost its active instance, while etcd can still store its Lease. */
   readonly lease: ElectedProgram | undefined;
-  /** The workers that have gone silent. The one with the pod that matters most is first. */
+  /** The nodes that have gone silent, without masters that run none of the user's pods. The one with the pod that matters most is first. */
   readonly workers: readonly string[];
 }
 
@@ -31,18 +30,8 @@ export interface MechanismCloseUps {
 /** The map catches up right after an election, which would otherwise take its votes away unseen. */
 const votesShownMs = 12_000;
 
-/** Whether a worker's kubelet is down or cut off. A broken load balancer isn't the worker's fault. */
-function isSilent(snapshot: Snapshot, worker: string): boolean {
-  const { infrastructure } = snapshot.application();
-  const isOwnCut = infrastructure.outages.some(
-    ({ rule, machines }) => rule !== undefined && isolates(rule) && machines.includes(worker),
-  );
-
-  return (
-    infrastructure.outagesOf(worker, 'kubelet').length > 0 ||
-    (isOwnCut && findBlockedWay(infrastructure, worker).length > 0)
-  );
-}
+const isSilent = (snapshot: Snapshot, worker: string): boolean =>
+  factsOf(snapshot).node(worker).outages.length > 0;
 
 function findSilenced(
   faults: readonly LoggedFault[],
@@ -53,9 +42,12 @@ function findSilenced(
   const isNews = (worker: string) =>
     !isSilent(before, worker) ||
     faults.some(({ kind, machine }) => kind === 'power' && machine === worker);
+  const hasOwnPods = (node: string) =>
+    after.records('pod').some((pod) => pod.node === node && isOwn(pod));
   const silenced = after
     .records('machine')
-    .filter(({ role, name }) => role === 'worker' && isSilent(after, name) && isNews(name))
+    .filter(({ name }) => isSilent(after, name) && isNews(name))
+    .filter(({ role, name }) => role === 'worker' || hasOwnPods(name))
     .map(({ name }) => name);
   const hosts = after
     .records('pod')
@@ -93,8 +85,8 @@ export function findMechanism(
   // A full or damaged disk does its harm when its program crashes.
   const after = run.at(Math.max(...startsMs, findCrash(effects)?.atMs ?? 0));
 
-  const { together, needed } = etcdGroupOf(after);
-  const lostMembers = etcdGroupOf(before).together.filter((each) => !together.includes(each));
+  const { together, needed } = factsOf(after).etcd;
+  const lostMembers = factsOf(before).etcd.together.filter((each) => !together.includes(each));
   // A member that was killed is back before any Lease expires.
   const isBrief = faults.every(({ kind, remedy }) => kind === 'stopped' && remedy === undefined);
   const hasQuorum = together.length >= needed;
@@ -122,7 +114,7 @@ export function closeUpsOf(mechanism: Mechanism, now: Snapshot): MechanismCloseU
     : undefined;
 
   if (election !== undefined) {
-    const isDecided = etcdGroupOf(now).together.includes(election.leader ?? '');
+    const isDecided = factsOf(now).etcd.state === 'led';
     return { first: election, next: isDecided ? lease : undefined };
   }
 

@@ -1,71 +1,45 @@
-// An entry's outcome: where things stand at the shown moment, and how the user's app is doing. It
-// chooses among what the situations, the story and the diagnosis already say.
+// An entry's outcome: where things stand at the shown moment. The entry only says what to ask about.
+// Every answer comes from that moment's facts, and none from a step of its story, which is history.
 import { joinSentences } from '#actions/formats.ts';
 import { defineTexts, type Sentence } from '#actions/text.ts';
-import { elected } from '../closeups/subject.ts';
-import { leadershipOf } from '../diagnosis/cluster-rules/no-leader.ts';
-import { readControlPlane, storesWrites } from '../diagnosis/control-plane.ts';
+import { healthOf, progressOf } from '../apps/cards.ts';
 import { findProblems } from '../diagnosis/find-problems.ts';
+import { describeComponents, describeEtcd } from '../facts/control-plane.ts';
+import { factsOf } from '../facts/facts.ts';
+import { describeNodes } from '../facts/node.ts';
+import { describeApp, describeWorkloads, recordOf, workloadFacts } from '../facts/workload.ts';
+import { isActiveAt, type LoggedFault } from '../history/fault-log.ts';
 import { shortList, shortMachine } from '../history/names.ts';
-import type { SceneRecord } from '../history/records.ts';
-import type { Story } from '../story/story.ts';
+import { sumOf } from '../history/request-counts.ts';
+import { findObjects } from '../story/conclusion.ts';
+import { effectsOf, type Recording } from '../story/effects/effect.ts';
+import { findUnanswered } from '../story/effects/unanswered.ts';
+import { describeObstacle, describeUndone } from '../story/explainers/blocked.ts';
+import { describeFault } from '../story/explainers/fault-kinds.ts';
+import { findBlockers, findRequestBlocker } from '../story/find-blockers.ts';
+import { statusesOf, statusHeading, type Subjects } from '../story/status.ts';
+import type { Result, Story } from '../story/story.ts';
 import { problemsOf } from '../story/verdict.ts';
-import { parseRef } from '../view/catalog.ts';
-import { ofType, type Snapshot } from '../view/snapshot.ts';
-import { describeApp, describeLoss, podsAt } from './app-state.ts';
-import type { Mechanism } from './mechanism.ts';
 import {
-  findSituation,
-  ofControlPlane,
-  texts as situations,
-  type Situation,
-} from './situations.ts';
-import { isOwn } from '../view/application.ts';
+  isAlive,
+  isLasting,
+  type Application,
+  type Workload,
+  wantedOf,
+} from '../view/application.ts';
+import { parseRef } from '../view/catalog.ts';
+import { describeOutages } from '../view/infrastructure.ts';
+import type { Snapshot } from '../view/snapshot.ts';
+import type { Mechanism } from './mechanism.ts';
 
 const texts = defineTexts('outcome', {
-  noEtcd: "etcd is down, so the cluster can't store changes.",
-  noServer: 'No API server can store a change.',
   outside: "Kubernetes doesn't manage this machine, and can't repair it.",
-  frozen: 'Nothing is scheduled or replaced.',
-  quorumKept: 'etcd accepts writes, because {{up}} of {{all}} members are a quorum.',
-  changing: 'A {{program, part}} waits for the Lease, which makes it the active one.',
-  none: 'No {{program, part}} is active.',
-  grace:
-    "Kubernetes hasn't noticed yet: it counts {{names, and}} as Ready until heartbeats have been missing for {{seconds}} s.",
-  unwatched: "No controller is active, so Kubernetes can't react to that.",
-  evicted: 'Kubernetes has given up on {{names, and}}, and evicted the pods there.',
-  replaced: 'Kubernetes has given up on {{names, and}}, and replaced those pods on other nodes.',
-  returning: 'The cluster lists {{names, and}} as NotReady until the kubelet reports again.',
-  backInTime: {
-    one: '{{names}} is back, and keeps its pods.',
-    other: '{{names, and}} are back, and keep their pods.',
-  },
-  back: {
-    one: "{{names}} is back, and can take new pods. Pods that run elsewhere don't move back.",
-    other:
-      "{{names, and}} are back, and can take new pods. Pods that run elsewhere don't move back.",
-  },
   over: 'This fault is over.',
+  updated: 'The new version has {{ready}} of {{wanted}}.',
+  serving: '{{serving}}/{{wanted}} serving',
+  wasReady: { one: '{{names}} was Ready', other: '{{names}} were Ready' },
+  wasNotReady: { one: '{{names}} was NotReady', other: '{{names}} were NotReady' },
 });
-
-/** Comparing two moments takes quadratic time, so a larger cluster gets its story's latest step. */
-const maxComparedPods = 200;
-/** The chapters of a fault's story that say where the cluster itself stands. */
-const standingBeats = ['fault', 'recovery', 'election', 'failover', 'node', 'restart', 'eviction'];
-
-export interface OutcomeSources {
-  readonly story: Story;
-  /** Just before the input, and the shown moment. */
-  readonly before: Snapshot;
-  readonly now: Snapshot;
-}
-
-/** A fault or its repair. `isActive` says whether the fault is in effect at the shown moment. */
-export interface FaultState {
-  readonly mechanism: Mechanism;
-  readonly isActive: boolean;
-  readonly isRepair: boolean;
-}
 
 type Parts = readonly (Sentence | undefined)[];
 
@@ -74,179 +48,198 @@ function join(parts: Parts): Sentence | undefined {
   return first && joinSentences([first, ...others]);
 }
 
-const stepsSoFar = ({ story, now }: OutcomeSources) =>
-  story.steps.filter(({ atMs }) => atMs <= now.atMs);
+/** What keeps the control plane from working, if anything does. */
+function describeStandstill(now: Snapshot): Sentence | undefined {
+  const facts = factsOf(now);
+  if (facts.etcd.state === 'no-majority') return describeEtcd(facts).sentence;
 
-function describeControlPlane(sources: OutcomeSources, fault: FaultState): Parts {
-  const { before, now } = sources;
-  const app = now.application();
-  const { state, size: all, together } = readControlPlane(app.infrastructure).etcd;
-  const counts = { all, up: together.length };
-  if (state === 'no-majority')
-    return [counts.up === 0 ? texts.noEtcd() : situations.minority(counts), texts.frozen()];
-  if (state === 'electing' && all > 1) return [situations.election(counts)];
-
-  const situation = ofControlPlane(before.everyRecord(), now.everyRecord());
-  const ofQuorum = situation?.name === 'elected' ? situation.sentence : texts.quorumKept(counts);
-  const ofEtcd = fault.mechanism.hitsEtcd && all > 1 ? ofQuorum : undefined;
-
-  for (const program of elected.toReversed()) {
-    const leadership = leadershipOf(app, program);
-    if (leadership !== 'led') return [ofEtcd, texts[leadership]({ program })];
-  }
-
-  if (situation?.name === 'failover' && all > 1) return [ofEtcd, situation.sentence];
-  return [ofEtcd ?? describeOther(sources, fault)];
+  const components = describeComponents(facts);
+  return components?.name === 'down' ? components.sentence : undefined;
 }
 
-function describeWorkers({ now }: OutcomeSources, { mechanism, isActive }: FaultState): Parts {
-  const { workers, sinceMs } = mechanism;
-  const names = { names: shortList(workers.map(shortMachine).sort()), count: workers.length };
-  const nodes = now.records('node').filter(({ machine }) => workers.includes(machine));
-  const isReady = nodes.some(({ ready }) => ready === 'True');
+/** A fault that silences no node, and costs the control plane no member and no leader. */
+function describeOther(faults: readonly LoggedFault[], now: Snapshot): Parts {
+  const fault = faults.find((each) => isActiveAt(each, now.atMs));
+  if (fault === undefined) return [texts.over(), describeStandstill(now)];
 
-  const staying = podsAt(now, workers);
-  const hadPods = podsAt(now.at(sinceMs), workers);
-  const keepsPods =
-    hadPods.length > 0 && hadPods.every(({ uid }) => staying.some((pod) => pod.uid === uid));
+  const { kind, machine, name = '', rule } = fault;
+  const outages = rule
+    ? now.infrastructure.outages.filter(
+        (each) => each.remedy?.command.do === 'heal' && each.remedy.command.name === name,
+      )
+    : now.infrastructure.outagesOf(machine, name.split('/')[0] ?? '');
+  const named = outages.length > 0 ? joinSentences(describeOutages(outages), '. ', '.') : undefined;
+  const { reported } = factsOf(now).node(machine);
+  const isNoticed = (reported ?? 'True') !== 'True';
 
-  if (!isActive) {
-    const back = keepsPods ? texts.backInTime : texts.back;
-    return [(isReady ? back : texts.returning)(names), describeApp(now)];
-  }
-
-  const app = now.application();
-  const loss = describeLoss(now, workers) ?? describeApp(now);
-  if (leadershipOf(app, 'kube-controller-manager') === 'none') return [loss, texts.unwatched()];
-
-  const monitor = ofType(now.events('node-monitor'), 'controller.node-monitor').at(-1);
-  if (isReady)
-    return [
-      loss,
-      monitor
-        ? texts.grace({ ...names, seconds: monitor.data.graceMs / 1000 })
-        : situations.silent(names),
-    ];
-
-  // When most nodes are lost, the node controller taints no more of them.
-  const { podsToEvict } = app.infrastructure;
-  if (staying.some(({ namespace, name }) => podsToEvict.has(`${namespace}/${name}`)))
-    return [loss, situations.tolerating(names)];
-
-  const isEvicted = hadPods.length > 0 && staying.length === 0 && hasEvicted(now, workers);
-  if (!isEvicted) return [loss, situations.lost(names)];
-
-  const fresh = now
-    .records('pod')
-    .filter(({ createdMs, node }) => createdMs > sinceMs && node !== '');
-  const isReplaced = hadPods.every(
-    ({ owner }) => owner && fresh.some((pod) => pod.owner?.uid === owner.uid),
-  );
-
-  return [(isReplaced ? texts.replaced : texts.evicted)(names), loss];
+  return [
+    // What a fault breaks ends with whether Kubernetes notices, which it may have by now.
+    isNoticed ? named : (describeFault(fault, now) ?? named),
+    isNoticed ? describeNodes(factsOf(now), [machine])[0]?.sentence : undefined,
+    kind === 'power' && reported === undefined ? texts.outside() : undefined,
+    describeStandstill(now),
+  ];
 }
 
-/** The user may have deleted the pods before Kubernetes would have. */
-const hasEvicted = (now: Snapshot, workers: readonly string[]): boolean =>
-  now
-    .application()
-    .catalog.list('Pod')
-    .filter(({ object }) => workers.includes(object.spec.nodeName ?? ''))
-    .some(({ object }) =>
-      object.status?.conditions?.some(({ reason }) => reason === 'DeletionByTaintManager'),
-    );
+export interface FaultSources {
+  /** Those that the entry began, or those that it ended. */
+  readonly faults: readonly LoggedFault[];
+  readonly mechanism: Mechanism;
+  /** Just before those faults, and the shown moment. */
+  readonly before: Snapshot;
+  readonly now: Snapshot;
+}
 
-/** The first step only repeats the entry's title, so it gives way to its explanation. */
-function describeOther(
-  sources: OutcomeSources,
-  { isActive, isRepair }: FaultState,
+/** With `hasRows`, the workloads' own rows say how the app is doing. */
+export function faultOutcome(
+  { faults, mechanism, before, now }: FaultSources,
+  hasRows: boolean,
 ): Sentence | undefined {
-  if (!isActive && !isRepair) return texts.over();
+  const { hitsEtcd, lease, workers } = mechanism;
+  const [facts, earlier] = [factsOf(now), factsOf(before)];
+  const ofApp = hasRows ? undefined : describeApp(now.application(), before.application());
 
-  const [first, ...later] = stepsSoFar(sources).filter(({ beat }) => standingBeats.includes(beat));
-  return later.at(-1)?.sentence ?? first?.about ?? first?.sentence;
-}
-
-/** A fault lasts beyond its story, so its outcome keeps following the cluster. */
-export function faultOutcome(sources: OutcomeSources, fault: FaultState): Sentence | undefined {
-  const { hitsEtcd, lease, workers } = fault.mechanism;
-  const { now } = sources;
   if (hitsEtcd || lease !== undefined) {
-    const loss = fault.isActive ? describeLoss(now, workers) : undefined;
-    return join([...describeControlPlane(sources, fault), loss ?? describeApp(now)]);
+    const isEtcdNews = facts.etcd.state === 'no-majority' || (hitsEtcd && facts.etcd.size > 1);
+    const booting = faults.map(({ machine }) => machine);
+    const ofControlPlane = join([
+      describeNodes(facts, booting).find(({ name }) => name === 'booting')?.sentence,
+      isEtcdNews ? describeEtcd(facts, earlier).sentence : undefined,
+      describeComponents(facts, earlier)?.sentence,
+    ]);
+
+    return join([ofControlPlane ?? join(describeOther(faults, now)), ofApp]);
   }
 
-  if (workers.length > 0) return join(describeWorkers(sources, fault));
-  if (fault.isActive && !storesWrites(now.application().infrastructure))
-    return join([texts.noServer(), texts.frozen(), describeApp(now)]);
-
-  const repair = sources.story.remedy?.command;
-  const isOutside =
-    fault.isActive &&
-    repair?.do === 'power' &&
-    now.records('node').every(({ machine }) => machine !== repair.machine);
-
-  return join([
-    describeOther(sources, fault),
-    isOutside ? texts.outside() : undefined,
-    describeApp(now),
-  ]);
+  const ofNodes = describeNodes(facts, workers, earlier).map(({ sentence }) => sentence);
+  return join([...(ofNodes.length > 0 ? ofNodes : describeOther(faults, now)), ofApp]);
 }
 
-/** What has changed about the workloads that the command wrote, and not about another input's. */
-function situationOf({ story, before, now }: OutcomeSources): Situation | undefined {
-  if (now.records('pod').length > maxComparedPods) return undefined;
+function describeRollout(app: Application, workloads: readonly Workload[]): Sentence | undefined {
+  const [only, ...others] = workloads;
+  if (only === undefined || others.length > 0) return undefined;
 
-  const { subjects = [] } = story;
-  const isWritten = ({ ref }: { readonly ref: string }) => subjects.includes(ref);
-  const written = [before, now]
-    .flatMap((each) => each.application().workloads)
-    .filter((each) => isWritten(each) || each.pods.some(isWritten));
-  const own = written.filter((each) => isOwn(each) && !now.ranking.isBackgroundDemo(each));
-  const workloads = own.length > 0 ? own : written;
-  if (workloads.length === 0) return undefined;
+  // `healthOf` doesn't count the pods that a rollout has yet to replace.
+  const hasOldPods = healthOf(app, only).ready < workloadFacts(app, only).ready;
+  return hasOldPods ? texts.updated(progressOf(app, only)) : undefined;
+}
 
-  const isAboutNodes = subjects.some((ref) => parseRef(ref).kind === 'Node');
-  const isKept = (record: SceneRecord) =>
-    record.table === 'object' || record.table === 'pod'
-      ? record.owner !== null || workloads.some(({ uid }) => uid === record.uid)
-      : isAboutNodes && record.table === 'node';
+/** Workloads go by their pods, and other objects by their stored status. */
+function describeObjects(objects: Subjects['objects'], now: Snapshot): Parts {
+  const app = now.application();
+  const all = app.workloads.filter(
+    (each) =>
+      objects.has(each.ref) &&
+      (isLasting(each) || wantedOf(each) === 0) &&
+      !each.object.metadata.deletionTimestamp,
+  );
+  const own = all.filter((each) => !now.ranking.isBackgroundDemo(each));
+  const told = own.length > 0 ? own : all;
+  if (told.length === 0) return [statusHeading({ objects, machines: [] }, now)];
 
-  const situation = findSituation(
-    before.everyRecord().filter(isKept),
-    now.everyRecord().filter(isKept),
+  // That a Service was stored along with them is no news.
+  const unsettled = statusesOf(objects, now).flatMap(({ ref, isSettled }) =>
+    isSettled ? [] : ref,
+  );
+  const rest = [...objects].filter(
+    ([ref, { isGone }]) =>
+      (isGone || unsettled.includes(ref)) && !all.some((each) => each.ref === ref),
   );
 
-  return situation?.detail ?? situation;
+  return [
+    describeWorkloads(told.map((each) => workloadFacts(app, each))),
+    describeRollout(app, told),
+    statusHeading({ objects: new Map(rest), machines: [] }, now),
+  ];
 }
 
-/** A command's outcome is its situation while its story runs, and afterward its conclusion. */
-export function commandOutcome(sources: OutcomeSources): Sentence | undefined {
-  const { story, now } = sources;
-  const steps = stepsSoFar(sources);
-  const { end, subjects = [], rows = [], result } = story;
-  const isOver = end !== undefined && now.atMs >= (end.atMs ?? 0);
+/** What is wrong with the objects themselves comes before what they wait for. */
+function describeTrouble(story: Story, effects: Recording['effects'], now: Snapshot): Parts {
+  const app = now.application();
+  const writes = effectsOf(effects, 'write');
+  // The rules take a while, which a large rollout that is going well can't spare in each frame.
+  const isSuspect = story.result
+    ? story.result.tone !== 'good'
+    : writes.every(({ pod }) => pod === undefined);
+  const problems = isSuspect
+    ? findProblems(app).filter(({ object }) => !object.includes('//'))
+    : [];
+  const [problem] = problemsOf({ app, problems }, [
+    ...(story.subjects ?? []),
+    ...new Set(writes.flatMap(({ workload }) => workload ?? [])),
+  ]);
+  if (problem !== undefined) return [problem.sentence];
+
+  const [blocker] = findBlockers(effects, now);
+  return blocker ? [describeUndone(blocker, now), describeObstacle(blocker, now)] : [];
+}
+
+/** Undefined while there is nothing to say yet. */
+export function commandOutcome(
+  story: Story,
+  recording: Recording,
+  now: Snapshot,
+): Sentence | undefined {
+  const { rows = [], blockers = [] } = story;
+  const end = now.atMs >= (story.end?.atMs ?? 0) ? story.end : undefined;
+  const effects = recording.effects.filter(({ atMs }) => atMs <= now.atMs);
 
   // The rest of a file may have been stored, but the user has to act on what wasn't.
-  const rejection = steps.find(
-    ({ id, highlighted }) => id.startsWith('rejection:') && highlighted.includes('machine:laptop'),
+  const rejection = story.steps.find(
+    ({ id, atMs, highlighted }) =>
+      atMs <= now.atMs && id.startsWith('rejection:') && highlighted.includes('machine:laptop'),
   );
-  if (rejection !== undefined && (!isOver || rows.some(({ state }) => state === 'refused')))
+  if (rejection !== undefined && (!end || rows.some(({ state }) => state === 'refused')))
     return rejection.sentence;
 
-  if (isOver) {
-    const problem = steps.find(({ beat }) => beat === 'problem');
-    return end.latest ?? join([end.sentence, problem?.sentence]);
+  const isRunning = !effectsOf(effects, 'exit').some(({ data }) => data.isLast);
+  const attempt =
+    isRunning && blockers.length > 0 ? findUnanswered(recording, now.atMs) : undefined;
+  const stop = attempt && findRequestBlocker(attempt, now);
+  if (stop !== undefined) return join([describeUndone(stop, now), describeObstacle(stop, now)]);
+
+  const objects = findObjects({ effects }, now);
+  if (objects.size > 0)
+    return join([
+      end?.failure,
+      ...describeObjects(objects, now),
+      ...describeTrouble(story, effects, now),
+    ]);
+
+  return end?.failure && blockers.length > 0
+    ? join([end.failure, describeStandstill(now)])
+    : end?.sentence;
+}
+
+/** What an entry's badge says instead, if the status that it quotes no longer holds. */
+export function correctResult({ tone, about = [] }: Result, now: Snapshot): Result | undefined {
+  const facts = factsOf(now);
+  const nodes = about.map(parseRef).flatMap(({ kind, name }) => (kind === 'Node' ? name : []));
+  if (nodes.length > 0 && (tone === 'good' || tone === 'bad')) {
+    const holds = nodes.every(
+      (node) => (facts.node(node).reported === 'True') === (tone === 'good'),
+    );
+    const params = { names: shortList(nodes.map(shortMachine).sort()), count: nodes.length };
+    return holds
+      ? undefined
+      : { tone: 'neutral', label: (tone === 'good' ? texts.wasReady : texts.wasNotReady)(params) };
   }
 
-  const latest = steps.at(-1)?.sentence;
-  const blocked = steps.filter(({ id }) => id.startsWith('blocked:')).slice(-2);
-  // A blocker has one step for what waits, and one for why.
-  if (result?.tone === 'waiting') return join(blocked.map(({ sentence }) => sentence)) ?? latest;
+  // Pods that a later change is still starting don't make an earlier success untrue.
+  const app = now.application();
+  const workloads = app.workloads.filter((each) => about.includes(each.ref) && isLasting(each));
+  const hasLostPod = workloads
+    .flatMap(({ pods }) => pods.filter(isAlive).map((pod) => recordOf(app, pod)))
+    .some(
+      ({ actual, node }) =>
+        actual === 'down' || facts.node(node).isCutOff || facts.node(node).reported === 'Unknown',
+    );
+  if (!hasLostPod) return undefined;
 
-  const situation = situationOf(sources);
-  const isStuck = result?.tone === 'bad' && situation?.name !== 'rolling';
-  const problems = isStuck ? findProblems(now.application(), 0) : [];
-  const [problem] = problemsOf({ app: now.application(), problems }, subjects);
-  return join([situation?.sentence, problem?.sentence]) ?? latest;
+  const counts = workloads.map((each) => workloadFacts(app, each));
+  const label = texts.serving({
+    serving: sumOf(counts, ({ serving }) => serving),
+    wanted: sumOf(counts, ({ wanted }) => wanted),
+  });
+  return { tone: tone === 'bad' ? tone : 'waiting', label };
 }

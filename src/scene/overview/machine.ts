@@ -80,7 +80,7 @@ export function nodeOverview(
   const listed = preferApps(pods).slice(0, maxPods);
   const rest = pods.slice(listed.length);
   const counted = rest.every(isSystem) && !listed.some(isSystem) ? texts.systemPods : common.more;
-  const boxes = listed.map((pod) => podBox(machine.on ? pod : { ...pod, mark: 'failing' }));
+  const boxes = listed.map(podBox);
 
   const stored = shown.get<Node>('Node', '', node.name);
   const taints = new Set(stored?.spec?.taints?.map(({ key }) => key.replace(/.*\//, '')));

@@ -1,7 +1,7 @@
 // The overviews of a dot and of a connection: who tells whom what, and why.
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { MessageEvent, Place, TraceEvent } from '#kernel/world.ts';
-import { separates } from '../history/etcd-group.ts';
+import { separates } from '../history/network-rules.ts';
 import { shortMachine, shortPod } from '../history/names.ts';
 import type { WireRecord } from '../history/records.ts';
 import type { TraceStore } from '../history/trace-store.ts';

@@ -108,9 +108,9 @@ const podLooks: Record<PodRecord['mark'], Box['look']> = {
   done: undefined,
 };
 
-export const podBox = ({ id, name, mark, isStatic, node }: PodRecord): Box => ({
+export const podBox = ({ id, name, mark, actual, isStatic, node }: PodRecord): Box => ({
   label: isStatic ? name.replace(`-${node}`, '') : shortPod(name),
-  look: podLooks[mark],
+  look: actual === 'down' ? 'bad' : podLooks[mark],
   pod: id,
   id,
 });

@@ -11,13 +11,14 @@ import type { Snapshot } from '../view/snapshot.ts';
 import { cpuText, memoryText } from './machine.ts';
 import type { Box, ContainerCard, Diagram, Overview, Sources, Spoke, Words } from './model.ts';
 import { dnsOverview } from './network.ts';
-import { common, isOff, limitSpokes } from './parts.ts';
+import { common, limitSpokes } from './parts.ts';
 
 const texts = defineTexts('overview.pod', {
   node: 'Node',
   restarts: 'Restarts',
   port: 'port {{ports}}',
   noTraffic: 'not a ready endpoint',
+  down: 'not running',
   noProbes: 'no probes',
   passes: '{{kind}} passes',
   fails: '{{kind}} fails',
@@ -133,7 +134,7 @@ function diagramOf(snapshot: Snapshot, record: PodRecord): Diagram | undefined {
   const containers = interior.containers
     .map((each) => cardOf(pod, record, each))
     .map((card): ContainerCard =>
-      isOff(snapshot, record.node) ? { ...card, mark: 'refused', lines: [common.off()] } : card,
+      record.actual === 'down' ? { ...card, mark: 'refused', lines: [texts.down()] } : card,
     );
   const services = limitSpokes(servicesOf(objects, record), 3);
   return { name: 'pod', blocks: [{ shape: 'pod', pod: record.id, services, containers }] };
@@ -145,7 +146,7 @@ export function podOverview(sources: Sources, pod: PodRecord): Overview {
     {
       label: common.status(),
       value: `${pod.status}, ${pod.readyContainers}/${pod.totalContainers}`,
-      isBad: pod.mark === 'failing',
+      isBad: pod.mark === 'failing' || pod.actual === 'down',
     },
     { label: texts.node(), value: shortMachine(pod.node) || common.none() },
     { label: common.address(), value: pod.ip || common.none() },

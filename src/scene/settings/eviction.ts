@@ -9,6 +9,8 @@ import { isOwn, type Application, type Workload } from '../view/application.ts';
 import { parseRef, type Entry, type Ref } from '../view/catalog.ts';
 import { rankApplication } from '../view/subject.ts';
 import { quote, sourceOfPod, type Setting, type Source } from './setting.ts';
+import { ofLostReplicas, ofPinnedPod } from './lost-node.ts';
+import { shortMachine } from '../history/names.ts';
 
 const texts = defineTexts('setting.eviction', {
   tolerates: '`{{setting}}` sets how long a {{name}} pod may stay on a node with this taint.',
@@ -56,7 +58,14 @@ export function ofWaitOnNode(
   if (workload === undefined) return [];
 
   const isAlone = dependsOnNode(app, workload, pod.object.spec.nodeName);
-  return ofToleration(sourceOfPod(pod.object, workload.ref), taints, isAlone);
+  const ofWait = ofToleration(sourceOfPod(pod.object, workload.ref), taints, isAlone);
+  if (!isAlone || ofWait.length === 0) return ofWait;
+
+  // A shorter wait only shortens the outage, and doesn't help a pod that can't move.
+  const node = shortMachine(pod.object.spec.nodeName ?? '');
+  const pin = ofPinnedPod(app, workload, pod);
+  const isOwnCause = pin !== undefined && !pin.field.includes('tolerations');
+  return isOwnCause ? [pin] : [ofLostReplicas(workload, node), ...ofWait];
 }
 
 /** For a workload whose pods on `node` the Eviction API has let go. */

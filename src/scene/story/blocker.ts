@@ -66,6 +66,6 @@ export interface Blocker extends Obstacle {
   readonly machines: readonly string[];
 }
 
-/** Whether the cluster can't get past it by itself. */
-export const needsRepair = ({ state }: Obstacle): boolean =>
-  state === 'down' || state === 'no-quorum' || state === 'no-node';
+/** Whether the cluster can't get past it by itself. A machine that is booting may be enough. */
+export const needsRepair = ({ state, outages }: Obstacle): boolean =>
+  ['down', 'no-quorum', 'no-node'].includes(state) && !outages.some(({ kind }) => kind === 'boot');

@@ -5,7 +5,7 @@ import { sameJson } from '#api/meta/equality.ts';
 import { parseRef, refOf, type Ref } from '../view/catalog.ts';
 import type { SummaryModel, SummaryRow } from '../closeups/summary.ts';
 import type { TracedEvent } from '../history/describe-event.ts';
-import { firstSideOf, isolates, machinesOf } from '../history/etcd-group.ts';
+import { isolates, machinesOf, sidesOf } from '../history/network-rules.ts';
 import { findProblems } from '../diagnosis/find-problems.ts';
 import type { Problem } from '../diagnosis/problem.ts';
 import { effectsOf, isHelmRecord, type Effect } from './effects/effect.ts';
@@ -47,6 +47,8 @@ import {
   writeResult,
 } from './result.ts';
 import { statusesOf, statusHeading, type StoredObject, type Subjects } from './status.ts';
+import { factsOf } from '../facts/facts.ts';
+import { describeNodes } from '../facts/node.ts';
 
 const texts = defineTexts('end', {
   failed: 'The command ended with exit code {{code}}.',
@@ -233,7 +235,10 @@ function commandFailureOf({ effects, command }: StoryContext, { answer, drafts }
 }
 
 /** What the user wrote, and the nodes and workloads that changed because of the input. */
-function findObjects({ effects }: StoryContext, end: Snapshot): Subjects['objects'] {
+export function findObjects(
+  { effects }: Pick<StoryContext, 'effects'>,
+  end: Snapshot,
+): Subjects['objects'] {
   const writes = effectsOf(effects, 'write').filter((write) => !isHelmRecord(write));
   const objects = new Map<Ref, StoredObject>();
   const deleted = new Set(
@@ -264,11 +269,18 @@ function findObjects({ effects }: StoryContext, end: Snapshot): Subjects['object
 /** The machines of the story's faults or repairs that have no fault left. */
 function recoveredStatus({ effects }: StoryContext, now: Snapshot): Sentence | undefined {
   const machines = effectsOf(effects, 'fault').flatMap(({ data: { what }, place }) => {
-    if ('rule' in what) return isolates(what.rule) ? firstSideOf(what.rule) : [];
+    if ('rule' in what) return isolates(what.rule) ? sidesOf(what.rule)[0] : [];
     return what.type === 'machine.off' || what.type === 'machine.on' ? place.machine : [];
   });
 
-  const outages = now.application().infrastructure.outages.flatMap((each) => each.machines);
+  // A worker that has its power again isn't back until its kubelet can report.
+  const facts = factsOf(now);
+  const waiting = describeNodes(facts, [...new Set(machines)]).find(
+    ({ name }) => name === 'stranded',
+  );
+  if (waiting !== undefined) return waiting.sentence;
+
+  const outages = now.infrastructure.outages.flatMap((each) => each.machines);
   const back = [...new Set(machines)].filter((name) => !outages.includes(name)).map(shortMachine);
 
   return back.length > 0
@@ -555,16 +567,21 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
   const next = remedy ?? remedyOf(story, endMs, stop?.data) ?? nextOfferOf(outcome, end);
 
   const waiting = waitingResult(blocker);
+  let failure = error;
   let sentence = error ?? headingOf(story, outcome, snapshot);
-  if (error && stop)
-    sentence = joinSentences([texts.blocked(), describeObstacle(stop.data, story.at(stop))]);
-  if (error && hasLateWrite(story.command))
-    sentence = joinSentences([texts.storedLate(), headingOf(story, outcome, snapshot)]);
+  if (error && hasLateWrite(story.command)) {
+    failure = texts.storedLate();
+    sentence = joinSentences([failure, headingOf(story, outcome, snapshot)]);
+  } else if (error && stop) {
+    failure = texts.blocked();
+    sentence = joinSentences([failure, describeObstacle(stop.data, story.at(stop))]);
+  }
+
   if (waiting) sentence = joinSentences([waiting.label, sentence], '. ');
 
   return {
     steps: [...stateSteps(change, outcome), ...problemSteps(story, end, endMs)],
-    end: { sentence, next, summary, atMs: endMs },
+    end: { sentence, failure, next, summary, atMs: endMs },
     hasFailed: isFailure,
     rows: end.rows,
     remedy,

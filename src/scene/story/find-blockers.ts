@@ -11,8 +11,6 @@ import { parseImageName, registryMachineOf } from '#wire/images/image-name.ts';
 import { leaseModel } from '../closeups/control-plane/lease.ts';
 import { isUsersPod, outageOf } from '../closeups/match/nodes.ts';
 import { elected, type ElectedProgram } from '../closeups/subject.ts';
-import { leadershipOf } from '../diagnosis/cluster-rules/no-leader.ts';
-import { findBlockedWay, readControlPlane } from '../diagnosis/control-plane.ts';
 import { append, refOf, type Ref } from '../view/catalog.ts';
 import { lastingPrograms, type Infrastructure, type Outage } from '../view/infrastructure.ts';
 import { valueAt } from '../view/relations.ts';
@@ -20,8 +18,10 @@ import { ofType, type Snapshot } from '../view/snapshot.ts';
 import { stages, type Blocker, type Obstacle, type Stage } from './blocker.ts';
 import type { Attempt } from './effects/attempts.ts';
 import { effectsOf, endpointChange, type Effect } from './effects/effect.ts';
-import { machinesOf } from '../history/etcd-group.ts';
+import { machinesOf } from '../history/network-rules.ts';
 import { isRollingOut, reconciledKinds } from './attribution/work.ts';
+import { factsOf } from '../facts/facts.ts';
+import { currentPodsOf } from '../apps/cards.ts';
 
 const texts = defineTexts('outage.rate-limit', {
   limited: '{{machine}} is rate limiting pulls',
@@ -35,7 +35,7 @@ const down = (outages: readonly Outage[]): Obstacle | undefined =>
 
 /** What keeps the API servers from working, or `only` the one on that machine. */
 function checkServers(infrastructure: Infrastructure, only?: string): Obstacle | undefined {
-  const { etcd, balancer = 'laptop' } = readControlPlane(infrastructure);
+  const { etcd, balancer = 'laptop' } = factsOf(infrastructure);
   if (etcd.state === 'no-majority') return { state: 'no-quorum', outages: etcd.outages };
   if (etcd.state === 'electing') return { state: 'electing', outages: etcd.outages };
 
@@ -51,13 +51,13 @@ function checkServers(infrastructure: Infrastructure, only?: string): Obstacle |
 
 /** While one API server recovers, the faults that others still have aren't what a change waits for. */
 function checkRecovery(infrastructure: Infrastructure, only?: string): Obstacle | undefined {
-  const { etcd, servers } = readControlPlane(infrastructure);
+  const { etcd, servers } = factsOf(infrastructure);
   if (etcd.state !== 'led') return undefined;
 
   const isRecovering = infrastructure
     .processesOf('kube-apiserver')
     .filter(({ machine }) => machine === (only ?? machine))
-    .filter((server) => !servers.includes(server) && server.refusesCertificates !== true)
+    .filter((server) => !servers.includes(server.machine) && server.refusesCertificates !== true)
     .some(({ machine }) => checkServers(infrastructure, machine) === undefined);
 
   return isRecovering ? { state: 'not-ready', outages: [] } : undefined;
@@ -65,8 +65,8 @@ function checkRecovery(infrastructure: Infrastructure, only?: string): Obstacle 
 
 /** Why the load balancer has no API server to forward to. */
 function checkBackends(infrastructure: Infrastructure, client: string): Obstacle | undefined {
-  const hasServer = readControlPlane(infrastructure).servers.length > 0;
-  const isReachable = hasServer && findBlockedWay(infrastructure, client).length === 0;
+  const hasServer = factsOf(infrastructure).servers.length > 0;
+  const isReachable = hasServer && factsOf(infrastructure).obstaclesToApi(client).length === 0;
   if (isReachable) return { state: 'health-checks', outages: [] };
 
   return checkRecovery(infrastructure) ?? checkServers(infrastructure);
@@ -76,7 +76,7 @@ function checkBackends(infrastructure: Infrastructure, client: string): Obstacle
 export function findRequestBlocker(attempt: Attempt, now: Snapshot): Blocker | undefined {
   const { progress, client, isWrite, pod } = attempt;
   const { infrastructure } = now.application();
-  const { balancer } = readControlPlane(infrastructure);
+  const { balancer } = factsOf(infrastructure);
   const at = (stage: Stage, work: Blocker['work'], machine: string, obstacle?: Obstacle) =>
     obstacle &&
     ({ ...obstacle, type: 'blocked', stage, work, objects: [], machines: [machine] } as const);
@@ -215,7 +215,13 @@ function* tasksOfReplicas({ object, data }: Effect<'write'>, now: Snapshot): Ite
   // Only a StatefulSet's rollout waits for earlier pods to start. The others just replace them.
   const awaitsStart = isSame('spec', 'template') || data.object.kind === 'StatefulSet';
 
-  const { pods = [] } = now.application().workloads.find(({ ref }) => ref === object) ?? {};
+  const app = now.application();
+  const workload = app.workloads.find(({ ref }) => ref === object);
+  if (workload === undefined) return;
+
+  // A Deployment replaces its old pods without waiting for their node.
+  const pods =
+    workload.kind === 'Deployment' && !awaitsStart ? currentPodsOf(app, workload) : workload.pods;
   for (const { ref, object: pod } of pods.filter((each) => isActive(each.object))) {
     const { nodeName: machine = '' } = pod.spec;
     if (awaitsStart) yield* tasksOfPod(pod, ref, now);
@@ -284,7 +290,7 @@ function isIntact(now: Snapshot): boolean {
 function checkLeader(now: Snapshot, program: ElectedProgram): Obstacle | undefined {
   const app = now.application();
   const { infrastructure } = app;
-  const leadership = leadershipOf(app, program);
+  const leadership = factsOf(app).leadership(program);
   if (leadership === 'led') return undefined;
 
   const outagesOn = (machine: string) => [
@@ -305,11 +311,9 @@ function checkLeader(now: Snapshot, program: ElectedProgram): Obstacle | undefin
 function outagesOfKubelet(infrastructure: Infrastructure, node: string): readonly Outage[] {
   const own = ['kubelet', 'containerd'].flatMap((each) => infrastructure.outagesOf(node, each));
   // A control plane node's kubelet calls the API server on its own machine.
-  const hasServer = readControlPlane(infrastructure).servers.some(
-    ({ machine }) => machine === node,
-  );
+  const hasServer = factsOf(infrastructure).servers.includes(node);
 
-  return own.length > 0 || hasServer ? own : findBlockedWay(infrastructure, node);
+  return own.length > 0 || hasServer ? own : factsOf(infrastructure).obstaclesToApi(node);
 }
 
 function checkWorkers(now: Snapshot): Obstacle | undefined {
@@ -349,7 +353,7 @@ function checkStage(task: Task, now: Snapshot): Obstacle | undefined {
   // Repairing the control plane doesn't help a pod whose own node is down.
   const ofNode = stage === 'kubelet' ? down(outagesOfKubelet(infrastructure, machine)) : undefined;
   if (ofNode !== undefined) return ofNode;
-  if (readControlPlane(infrastructure).servers.length === 0)
+  if (factsOf(infrastructure).servers.length === 0)
     return checkRecovery(infrastructure) ?? checkServers(infrastructure);
   if (stage === 'kubelet') return undefined;
   if (stage === 'scheduler') return checkLeader(now, 'kube-scheduler') ?? checkWorkers(now);

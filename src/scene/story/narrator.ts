@@ -178,12 +178,14 @@ export class Narrator {
     const isOver = this.consumed >= effects.length && nowMs > this.endMs;
     if (this.story?.isOver !== isOver) this.story = this.assemble(isOver);
 
-    const { replacedMs } = this.recording;
-    if (isOver && replacedMs !== undefined && mayChange(this.story.result))
+    // A mistake never gets the result of its fix. A change that only waits goes on, unless it's overridden.
+    const { replacedMs, overriddenMs } = this.recording;
+    const stopMs = this.story.result?.isProvisional ? replacedMs : overriddenMs;
+    if (isOver && stopMs !== undefined && mayChange(this.story.result))
       this.story = stopWaiting(
         this.story,
         this.contextOf(this.commands.latest),
-        replacedMs - justBeforeMs,
+        stopMs - justBeforeMs,
       );
 
     const { updated } = this;

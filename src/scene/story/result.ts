@@ -2,7 +2,6 @@
 import { defineTexts, verbatim } from '#actions/text.ts';
 import { isReady, isTerminating } from '#api/core/pod-state.ts';
 import type { Node } from '#api/generated/core-v1.ts';
-import { etcdGroupOf } from '../closeups/control-plane/members.ts';
 import { findEmptyEtcd } from '../diagnosis/cluster-rules/etcd-started-empty.ts';
 import { shortList, shortMachine } from '../history/names.ts';
 import type { Snapshot } from '../view/snapshot.ts';
@@ -15,6 +14,8 @@ import { statusesOf, type Subjects } from './status.ts';
 import type { Result, Story } from './story.ts';
 import type { LoggedFault } from '../history/fault-log.ts';
 import { pressureOf } from '../history/reducers/objects.ts';
+import { factsOf } from '../facts/facts.ts';
+import { refOf } from '../view/catalog.ts';
 
 const texts = defineTexts('title.result', {
   rejected: 'Rejected',
@@ -35,7 +36,7 @@ const texts = defineTexts('title.result', {
   down: 'Control plane down',
   restored: 'Control plane back',
   dataLost: 'All objects lost',
-  repaired: 'Repaired',
+  poweredOn: 'Powered on',
   restarted: 'Restarted',
   ended: 'Fault ended',
   active: 'Still in effect',
@@ -111,7 +112,10 @@ export function writeResult(
       : undefined;
 
   const all = statusesOf(objects, end);
-  const workloads = all.filter(({ ref }) => !/^(Node|PersistentVolume(Claim)?)\//.test(ref));
+  const withPods = all.filter(({ ref }) => !/^(Node|PersistentVolume(Claim)?)\//.test(ref));
+  // A finished Job isn't Ready, and lacks no pod either.
+  const unfinished = withPods.filter(({ text }) => !text.startsWith('Complete'));
+  const workloads = unfinished.length > 0 ? unfinished : withPods;
   const statuses = workloads.length > 0 ? workloads : all;
   const [first] = statuses;
   const isDeleted = [...objects.values()].every(({ isGone }) => isGone);
@@ -130,11 +134,13 @@ export function writeResult(
     ({ object, isGone }) => !isGone && isTerminating(object),
   );
   if (workloads.length > 1 && isDeleting) return { tone, label: verbatim('Terminating') };
+
+  const about = workloads.map(({ ref }) => ref);
   if (workloads.length > 1)
-    return { tone, label: texts.someReady({ ready, count: workloads.length }) };
+    return { tone, about, label: texts.someReady({ ready, count: workloads.length }) };
 
   const isAlike = statuses.every(({ text }) => text === first.text);
-  return { tone, label: isAlike ? verbatim(first.brief ?? first.text) : texts.stored() };
+  return { tone, about, label: isAlike ? verbatim(first.brief ?? first.text) : texts.stored() };
 }
 
 /** The nodes whose readiness the story changed last. */
@@ -150,15 +156,21 @@ export function nodeResult(
       isReady(before) !== isReady(after) &&
       only !== (isReady(after) ? 'NotReady' : 'Ready')
     )
-      nodes.set(shortMachine(after.metadata.name), isReady(after));
+      nodes.set(after.metadata.name, isReady(after));
   }
 
   const lost = [...nodes.keys()].filter((node) => nodes.get(node) === false);
-  if (lost.length > 0)
-    return { tone: 'bad', label: verbatim(`${shortList(lost.sort())} NotReady`) };
-  if (nodes.size === 0) return undefined;
-  return { tone: 'good', label: verbatim(`${shortList([...nodes.keys()].sort())} Ready`) };
+  if (lost.length > 0) return readinessResult(lost, false);
+  return nodes.size > 0 ? readinessResult([...nodes.keys()], true) : undefined;
 }
+
+const readinessResult = (nodes: readonly string[], areReady: boolean): Result => ({
+  tone: areReady ? 'good' : 'bad',
+  label: verbatim(
+    `${shortList(nodes.map(shortMachine).sort())} ${areReady ? 'Ready' : 'NotReady'}`,
+  ),
+  about: nodes.map((node) => refOf('Node', '', node)),
+});
 
 const severities: readonly Result['tone'][] = ['bad', 'waiting', 'costly', 'good', 'neutral'];
 
@@ -175,14 +187,14 @@ function controlPlaneResult(
   fault: Effect<'fault'>,
 ): Result | undefined {
   const crash = findCrash(effects);
-  const { together: before, needed } = etcdGroupOf(at(justBefore(root)));
-  const { together: after } = etcdGroupOf(at({ atMs: (crash ?? fault).atMs }));
+  const { together: before, needed } = factsOf(at(justBefore(root))).etcd;
+  const { together: after } = factsOf(at({ atMs: (crash ?? fault).atMs })).etcd;
   const start = effectsOf(effects, 'process.started').findLast(({ data }) => data.name === 'etcd');
   if (start && findEmptyEtcd(at({ atMs: start.atMs }).application()))
     return { tone: 'bad', label: texts.dataLost() };
 
   // A later repair may complete the quorum, so this counts only up to the story's own member.
-  const { together: latest } = etcdGroupOf(at({ atMs: Math.max(start?.atMs ?? 0, fault.atMs) }));
+  const { together: latest } = factsOf(at({ atMs: Math.max(start?.atMs ?? 0, fault.atMs) })).etcd;
   const addsMember = (start !== undefined && crash === undefined) || after.length > before.length;
   const wasLost = (fault.data.isRepair ? before : after).length < needed;
   if (wasLost && addsMember && latest.length >= needed)
@@ -233,8 +245,9 @@ function plainResult(
   if (what.type === 'machine.added') return undefined;
 
   const isReboot = logged?.kind === 'power' && logged.repair === logged.input;
-  if (isRepair && !isReboot)
-    return { tone: 'neutral', label: logged ? texts.repaired() : texts.unchanged() };
+  // Another fault may keep things down, so this says only what was done.
+  const done = logged?.kind === 'power' ? texts.poweredOn() : texts.ended();
+  if (isRepair && !isReboot) return { tone: 'neutral', label: logged ? done : texts.unchanged() };
 
   const isRestarted = effectsOf(effects, 'process.started').some(({ isRestart }) => isRestart);
   return isReboot || isRestarted ? { tone: 'neutral', label: texts.restarted() } : undefined;
@@ -300,6 +313,8 @@ export function lostWorkersResult(nodes: readonly Node[]): Result {
   if (nodes.length === 0) return faultEndedResult();
   if (nodes.some(isReady)) return { tone: 'waiting', label: texts.unnoticed() };
 
-  const names = shortList(nodes.map(({ metadata }) => shortMachine(metadata.name)));
-  return { tone: 'bad', label: verbatim(`${names} NotReady`) };
+  return readinessResult(
+    nodes.map(({ metadata }) => metadata.name),
+    false,
+  );
 }

@@ -17,6 +17,8 @@ import type { Snapshot } from '../view/snapshot.ts';
 import { nameOf } from './explainer.ts';
 import { stateOf } from './states/states.ts';
 import { listByRank } from '../view/subject.ts';
+import { describeWorkloads, workloadFacts } from '../facts/workload.ts';
+import { isLasting } from '../view/application.ts';
 
 const texts = defineTexts('end.status', {
   off: 'Powered off: {{off, and}}.',
@@ -188,6 +190,14 @@ export function statusHeading(subjects: Subjects, end: Snapshot): Sentence | und
   if (gone.length > 0) parts.push(texts.gone({ gone: list(gone) }));
   if (statuses !== '') parts.push(texts.statuses({ statuses }));
   else if (stored.length > 0) parts.push(texts.stored({ stored: list(stored) }));
+
+  // A stored status may be out of date, and then the heading says both.
+  const app = end.application();
+  const overstated = app.workloads
+    .filter((each) => objects.has(each.ref) && isLasting(each))
+    .map((each) => workloadFacts(app, each))
+    .filter(({ serving, ready }) => serving < ready);
+  if (overstated.length > 0) parts.push(describeWorkloads(overstated));
 
   return parts.length > 0 ? joinSentences(parts) : undefined;
 }

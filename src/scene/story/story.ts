@@ -115,6 +115,8 @@ export interface Result {
   readonly label: Sentence;
   /** A `bad` result that may change too, because the work was held up and may yet recover. */
   readonly isProvisional?: true;
+  /** The workloads or the Nodes whose status the label quotes, so that it can be checked later. */
+  readonly about?: readonly Ref[];
 }
 
 export const mayChange = (result: Result | undefined): boolean =>
@@ -149,6 +151,8 @@ export interface Story {
   readonly end:
     | {
         readonly sentence: Sentence;
+        /** That the command failed, in words that stay true. */
+        readonly failure?: Sentence | undefined;
         /** If the story ended while waiting: where its objects stand now. */
         readonly latest?: Sentence | undefined;
         readonly next: Offer | undefined;

@@ -2,7 +2,7 @@
 // Kubernetes made of it.
 import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
 import { sameData } from '../history/diff.ts';
-import { isolates } from '../history/etcd-group.ts';
+import { isolates, cutOffBy, machinesOf, sidesOf } from '../history/network-rules.ts';
 import { isActiveAt, type LoggedFault } from '../history/fault-log.ts';
 import { shortList, shortMachine } from '../history/names.ts';
 import type { MachineRecord } from '../history/records.ts';
@@ -11,6 +11,7 @@ import { valueAt, type Series } from '../history/series.ts';
 import type { Group, State, StateLane } from './model.ts';
 import type { ControlPlaneState, NodeState, TimelineRecorder } from './recorder.ts';
 import { changesIn, edgesOf, spansOf, timesOf } from './spans.ts';
+import { nodesAmong } from '../view/infrastructure.ts';
 
 const texts = defineTexts('timeline.machines', {
   workers: 'Workers',
@@ -74,9 +75,8 @@ const state = (tone: State['tone'], ...labels: readonly Sentence[]): State => ({
 export function machinesOfFault({ machine, rule }: LoggedFault): readonly string[] {
   if (rule === undefined) return [machine];
 
-  const sides = [rule.from, rule.to].filter((side) => !side.includes('*'));
-  const [smaller = [], larger = []] = sides.sort((a, b) => a.length - b.length);
-  return larger.length === 1 ? [...smaller, ...larger] : smaller;
+  const [smaller, larger] = sidesOf(rule);
+  return larger.length === 1 ? machinesOf(rule) : smaller;
 }
 
 export function describeFault({ kind, name = '', rule }: LoggedFault): Sentence {
@@ -108,7 +108,9 @@ function machineLane(sources: MachineSources, machine: string): StateLane {
 function nodeLane(sources: MachineSources, name: string, series: Series<NodeState>): StateLane {
   const silencing = faultsOn(sources, name).filter(
     ({ kind, name: process, rule }) =>
-      kind === 'power' || process === 'kubelet' || (rule?.to.includes('*') && isolates(rule)),
+      kind === 'power' ||
+      process === 'kubelet' ||
+      (rule && cutOffBy(rule, nodesAmong(sources.machines)).includes(name)),
   );
   const spans = spansOf(sources.range, [...timesOf(series), ...edgesOf(silencing)], (atMs) => {
     const node = valueAt(series, atMs);

@@ -7,7 +7,6 @@ import type { TraceEvent } from '#kernel/world.ts';
 import type { PreStopReport } from '#programs/node/kubelet/events.ts';
 import type { FailedCall } from '../causes/failed-requests.ts';
 import type { TracedEvent } from '../history/describe-event.ts';
-import { etcdAfter } from '../history/etcd-group.ts';
 import type { KeyStore } from '../history/key-store.ts';
 import type { PodRecord } from '../history/records.ts';
 import type { ObjectChange } from '../history/reducers/etcd.ts';
@@ -17,9 +16,12 @@ import type { TraceStore } from '../history/trace-store.ts';
 import { workloadOf } from '../story/effects/read-effect.ts';
 import { refOf, type Ref } from '../view/catalog.ts';
 import { remember } from '../view/logs.ts';
+import { factsOfRecords } from '../facts/facts.ts';
 
-/** What `kubectl get pods` says. */
-export type PodState = Pick<PodRecord, 'mark' | 'status' | 'restarts'>;
+/** What `kubectl get pods` says, and whether the pod's processes are gone or frozen. */
+export type PodState = Pick<PodRecord, 'mark' | 'status' | 'restarts'> & {
+  readonly isDown: boolean;
+};
 
 /** What requests ran into while the pod counted as Ready. A budget has `protected` it from an eviction. */
 type Symptom = 'refusing' | 'overloaded' | 'protected';
@@ -173,6 +175,12 @@ export class TimelineRecorder {
     if (track !== undefined) noteSymptom(track, atMs, 'protected');
   }
 
+  /** Call it when a pod's containers have changed without a write to etcd. */
+  seeActual(atMs: number, pod: PodRecord): void {
+    const track = this.pods.get(`/registry/pods/${pod.namespace}/${pod.name}`);
+    if (track !== undefined) setState(track, atMs, stateOf(pod));
+  }
+
   seePreStop(atMs: number, { pod, isRunning }: PreStopReport): void {
     const track = this.pods.get(`/registry/pods/${pod}`);
     if (track !== undefined) record((track.preStop ??= []), atMs, isRunning || undefined);
@@ -222,10 +230,10 @@ export class TimelineRecorder {
     if (stored.namespace === 'kube-system' && stored.owner?.kind === 'Node') return;
 
     const track = this.pods.get(key) ?? this.addPod(key, pod, stored);
-    const { mark, status, restarts, node, ip } = stored;
+    const { mark, node, ip } = stored;
     track.node = node;
     if (ip !== '' && mark !== 'terminating') remember(this.byAddress, ip, track);
-    setState(track, atMs, { mark, status, restarts });
+    setState(track, atMs, stateOf(stored));
   }
 
   private addPod(key: string, pod: Pod, stored: PodRecord): PodTrack {
@@ -296,20 +304,15 @@ export class TimelineRecorder {
   }
 
   private seeControlPlane(atMs: number): void {
-    const { together, needed } = etcdAfter(this.store.records(), {});
-    const hasQuorum = together.length >= needed;
-    const state = { hasQuorum, leader: '', servers: 0, scheduler: '', controllers: '' };
-    for (const each of this.store.records()) {
-      if (each.table !== 'process' || each.state !== 'running') continue;
-
-      const { name, machine, lease } = each;
-      if (each.raft?.role === 'leader' && together.includes(machine)) state.leader = machine;
-      if (name === 'kube-apiserver' && each.ready && hasQuorum) state.servers++;
-      if (name === 'kube-scheduler' && lease !== '') state.scheduler = machine;
-      if (name === 'kube-controller-manager' && lease !== '') state.controllers = machine;
-    }
-
-    record(this.controlPlane, atMs, state);
+    const facts = factsOfRecords([...this.store.records()]);
+    const { together, needed, leader } = facts.etcd;
+    record(this.controlPlane, atMs, {
+      hasQuorum: together.length >= needed,
+      leader,
+      servers: facts.servers.length,
+      scheduler: facts.activeInstance('kube-scheduler') ?? '',
+      controllers: facts.activeInstance('kube-controller-manager') ?? '',
+    });
   }
 }
 
@@ -324,6 +327,13 @@ function noteSymptom(track: PodTrack, atMs: number, symptom: Symptom): void {
   record(series, atMs, symptom);
   record(series, untilMs, undefined);
 }
+
+const stateOf = ({ mark, status, restarts, actual }: PodRecord): PodState => ({
+  mark,
+  status,
+  restarts,
+  isDown: actual === 'down' || (mark === 'ready' && actual === 'starting'),
+});
 
 function setState(track: PodTrack, atMs: number, state: PodState | undefined): void {
   const wasReady = track.states.at(-1)?.value?.mark === 'ready';

@@ -1,6 +1,6 @@
 // A workload's group: a bar for each pod by revision, or with many pods, how many are ready.
 import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
-import { isActiveAt, isProcessFault, type LoggedFault } from '../history/fault-log.ts';
+import type { LoggedFault } from '../history/fault-log.ts';
 import { shortMachine, shortImage } from '../history/names.ts';
 import { overlaps, type Interval } from '../history/request-counts.ts';
 import { valueAt, type Series } from '../history/series.ts';
@@ -8,7 +8,7 @@ import { parseRef } from '../view/catalog.ts';
 import { changedSettings } from '../view/changed-setting.ts';
 import type { Group, Lane, LevelLane, State, StateLane } from './model.ts';
 import type { PodState, PodTrack, Revision, WorkloadTrack } from './recorder.ts';
-import { changesIn, edgesOf, spansOf, timesOf } from './spans.ts';
+import { changesIn, spansOf, timesOf } from './spans.ts';
 
 const texts = defineTexts('timeline.pods', {
   title: 'Pods of {{name}}',
@@ -76,10 +76,11 @@ function describeRunning({ mark, status, restarts }: PodState, node: string | un
 }
 
 /** The pod's process is gone or frozen, whatever its status says. */
-function describeStopped({ mark }: PodState, { kind }: LoggedFault): State | undefined {
+function describeStopped({ mark, isDown }: PodState): State | undefined {
+  if (!isDown) return undefined;
   if (mark === 'ready')
     return state('off', texts.stillListed(), texts.stillReady(), texts.stopped(), texts.down());
-  if (kind !== 'power') return undefined;
+
   if (mark === 'terminating') return state('off', verbatim('Terminating'));
   return mark === 'running'
     ? state('off', texts.notEvicted(), texts.stopped(), texts.down())
@@ -109,24 +110,18 @@ interface Context {
   readonly maxRows?: number | undefined;
 }
 
-function podSpans({ range, faults }: Context, pod: PodTrack, namesNode: boolean) {
-  const { states, preStop = [], symptoms = [], node, name } = pod;
-  const own = faults.filter(
-    (each) =>
-      each.machine === node &&
-      (each.kind === 'power' || (isProcessFault(each) && each.name?.endsWith(`/${name}`))),
-  );
+function podSpans({ range }: Context, pod: PodTrack, namesNode: boolean) {
+  const { states, preStop = [], symptoms = [], node } = pod;
 
-  return spansOf(range, [...timesOf(states, preStop, symptoms), ...edgesOf(own)], (atMs) => {
+  return spansOf(range, timesOf(states, preStop, symptoms), (atMs) => {
     const stored = valueAt(states, atMs);
     if (stored === undefined) return undefined;
 
-    const fault = own.find((each) => isActiveAt(each, atMs));
     const running =
       describeUnreported(pod, stored, atMs) ??
       describeRunning(stored, namesNode ? shortMachine(node) : undefined);
 
-    return { ...((fault && describeStopped(stored, fault)) ?? running), select: pod.id };
+    return { ...(describeStopped(stored) ?? running), select: pod.id };
   });
 }
 

@@ -21,6 +21,8 @@ import { Infrastructure } from './infrastructure.ts';
 import { append, parseRef, refOf, type Catalog, type Entry } from './catalog.ts';
 import type { Observed } from './observations.ts';
 import { referencesOf, templateFields, valueAt, type Field } from './relations.ts';
+import type { DaemonSet, Deployment } from '#api/generated/apps-v1.ts';
+import type { Job } from '#api/generated/batch-v1.ts';
 
 /** A Deployment or another owner of pods, or a pod without such an owner. */
 export interface Workload extends Entry {
@@ -407,4 +409,11 @@ export class Application {
   since(time: string | null | undefined): number {
     return this.nowMs - (parseTime(time) ?? this.nowMs);
   }
+}
+
+/** The number of pods that a workload should have. For a Job, the number of completions. */
+export function wantedOf({ kind, object }: Workload): number {
+  if (kind === 'DaemonSet') return (object as DaemonSet).status?.desiredNumberScheduled ?? 0;
+  if (kind === 'Job') return (object as Job).spec?.completions ?? 1;
+  return (object as Deployment).spec?.replicas ?? 1;
 }

@@ -1,6 +1,5 @@
 // The machines, programs and connections of a simulated cluster at one moment, and which of them
 // are down. The API doesn't expose this, so a real cluster has an empty Infrastructure.
-import type { FaultKind } from '#actions/action-kind.ts';
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { ascending } from '#api/meta/order.ts';
 import type { FaultRule } from '#kernel/world.ts';
@@ -11,8 +10,10 @@ import type {
   ProcessRecord,
   SceneRecord,
   TrafficRecord,
+  FaultRecord,
+  WaitRecord,
 } from '../history/records.ts';
-import { separates } from '../history/etcd-group.ts';
+import { separates, cutOffBy, sidesOf } from '../history/network-rules.ts';
 import type { LoggedFault } from '../history/fault-log.ts';
 import { listOf, shortMachine } from '../history/names.ts';
 import type { Offer } from './offer.ts';
@@ -20,6 +21,7 @@ import type { Offer } from './offer.ts';
 const texts = defineTexts('outage', {
   power: { one: '{{machines}} is powered off', other: '{{machines, and}} are powered off' },
   reboot: '{{machine}} is rebooting',
+  boot: '{{machine}} is booting',
   frozen: '{{program, part, The}} on {{machine}} is frozen',
   stopped: '{{program, part, The}} on {{machine}} isn’t running',
   clock: 'The clock on {{machine}} is wrong',
@@ -35,11 +37,22 @@ const texts = defineTexts('outage', {
 
 /** One outage: of a machine, a program on it, its clock, or a connection. */
 export interface Outage {
-  readonly kind: 'power' | 'frozen' | 'stopped' | 'clock' | 'pull-limit' | FaultRule['kind'];
+  readonly kind:
+    | 'power'
+    | 'boot'
+    | 'frozen'
+    | 'stopped'
+    | 'clock'
+    | 'pull-limit'
+    | FaultRule['kind'];
   /** The machine or, for a connection, the machines on its smaller side. */
   readonly machines: readonly string[];
   readonly program?: string;
+  /** The id of the record of that program's pod. */
+  readonly pod?: string | null;
   readonly rule?: FaultRule;
+  /** Set if the rule leaves `machines` without a connection to any other node. */
+  readonly isCutOff?: boolean;
   /** When it began, in milliseconds since 1970. */
   readonly sinceMs: number;
   /** It has no trailing period, because it also serves as a title. */
@@ -59,6 +72,13 @@ export const lastingPrograms: ReadonlySet<string> = new Set([
   ...Object.values(runtimes).map(({ unit }) => unit),
 ]);
 
+/** Whether nothing at all runs on the outage's machine. */
+export const stopsMachine = ({ kind }: Outage): boolean => kind === 'power' || kind === 'boot';
+
+/** The names of the masters and the workers. */
+export const nodesAmong = (machines: readonly MachineRecord[]): readonly string[] =>
+  machines.flatMap(({ name, role }) => (role === 'master' || role === 'worker' ? name : []));
+
 /** Clock skew smaller than this is harmless. */
 const harmlessSkewMs = 60_000;
 
@@ -66,6 +86,7 @@ const harmlessSkewMs = 60_000;
 export type FindChange = (machine: string, program: string) => number | undefined;
 
 export class Infrastructure {
+  readonly records: readonly SceneRecord[];
   readonly machines: readonly MachineRecord[];
   readonly outages: readonly Outage[];
   readonly traffic: readonly TrafficRecord[];
@@ -74,21 +95,23 @@ export class Infrastructure {
   readonly epochMs: number;
   /** Some node's kube-proxy still routes to pods that have left their Service. */
   readonly hasStaleRules: boolean;
-  /** The ids of the pods with a container that has failed or is frozen, whatever the API says. */
-  readonly haltedPods: ReadonlySet<string | null>;
-  /** The pods whose toleration is running out, as `namespace/name`. */
-  readonly podsToEvict: ReadonlySet<string>;
+  /** In milliseconds since 1970. */
+  readonly nowMs: number;
+  private readonly boots: readonly WaitRecord[];
   private readonly processes: readonly ProcessRecord[];
   private readonly faults: readonly LoggedFault[];
   private readonly findChange: FindChange;
 
-  /** `faults` are those that are active at this moment. */
+  /** The records decide what is down. The other arguments only say since when, at virtual time `atMs`. */
   constructor(
     records: readonly SceneRecord[] = [],
     faults: readonly LoggedFault[] = [],
     findChange: FindChange = () => 0,
     epochMs = 0,
+    atMs = 0,
   ) {
+    this.records = records;
+    this.nowMs = epochMs + atMs;
     this.epochMs = epochMs;
     this.findChange = findChange;
     this.machines = records.filter((record) => record.table === 'machine');
@@ -96,16 +119,9 @@ export class Infrastructure {
     this.hasStaleRules = records.some(
       (record) => record.table === 'process' && record.state === 'running' && record.hasStaleRules,
     );
-    this.haltedPods = new Set(
-      records.flatMap((each) =>
-        each.table === 'process' && each.state !== 'running' ? each.pod : [],
-      ),
-    );
-    this.podsToEvict = new Set(
-      records.flatMap((each) =>
-        each.table === 'wait' && each.reason === 'toleration' ? each.subject : [],
-      ),
-    );
+    this.boots = records
+      .filter((each) => each.table === 'wait')
+      .filter(({ reason }) => reason === 'boot');
     this.traffic = records.filter((record) => record.table === 'traffic');
     this.folders = records.filter((record) => record.table === 'folder');
     this.processes = records
@@ -114,7 +130,7 @@ export class Infrastructure {
       .sort((a, b) => ascending(a.id, b.id));
     this.outages = [
       ...this.machines.flatMap((machine) => this.outageOfMachine(machine) ?? []),
-      ...faults.flatMap((fault) => this.outageOfWire(fault) ?? []),
+      ...records.filter((each) => each.table === 'fault').map((each) => this.outageOfWire(each)),
       ...this.processes.flatMap((process) => this.outageOfProcess(process) ?? []),
     ];
   }
@@ -132,7 +148,7 @@ export class Infrastructure {
   /** The outages that keep a program from working on a machine. */
   outagesOf(machine: string, program: string): readonly Outage[] {
     return this.outages.filter(
-      (each) => each.machines[0] === machine && (each.kind === 'power' || each.program === program),
+      (each) => each.machines[0] === machine && (stopsMachine(each) || each.program === program),
     );
   }
 
@@ -144,31 +160,30 @@ export class Infrastructure {
     );
   }
 
-  private findFault(kind: FaultKind, machine: string, name?: string): LoggedFault | undefined {
-    return this.faults.find(
-      (each) => each.kind === kind && each.machine === machine && each.name === name,
-    );
-  }
-
-  private outageOfMachine({ name, skewMs = 0 }: MachineRecord): Outage | undefined {
-    const fault = this.findFault('power', name) ?? this.findFault('clock', name);
-    if (fault === undefined) return undefined;
+  private outageOfMachine({ name, on, skewMs = 0 }: MachineRecord): Outage | undefined {
+    const boot = this.boots.find(({ subject }) => subject === name);
+    if (on && boot === undefined && Math.abs(skewMs) < harmlessSkewMs) return undefined;
 
     const machine = shortMachine(name);
-    const where = { machines: [name], sinceMs: this.epochMs + fault.fromMs };
-    if (fault.kind === 'power')
+    const fault = this.faults.find(
+      (each) => each.machine === name && each.kind === (on ? 'clock' : 'power'),
+    );
+    const where = {
+      machines: [name],
+      sinceMs: this.epochMs + (boot?.sinceMs ?? fault?.fromMs ?? 0),
+    };
+    if (!on)
       return {
         ...where,
         kind: 'power',
-        sentence: fault.isReboot
-          ? texts.reboot({ machine })
-          : texts.power({ machines: machine, count: 1 }),
+        sentence: boot ? texts.reboot({ machine }) : texts.power({ machines: machine, count: 1 }),
         remedy: {
           label: texts.powerOn({ machine }),
           command: { do: 'power', machine: name, on: true },
         },
       };
-    if (Math.abs(skewMs) < harmlessSkewMs) return undefined;
+    if (boot !== undefined) return { ...where, kind: 'boot', sentence: texts.boot({ machine }) };
+
     return {
       ...where,
       kind: 'clock',
@@ -177,17 +192,17 @@ export class Infrastructure {
     };
   }
 
-  /** A program can also be down without a fault, as when it has lost its Lease or is still booting. */
+  /** A program can also be down without a fault, as when it has lost its Lease. */
   private outageOfProcess(process: ProcessRecord): Outage | undefined {
-    const { machine, name, state, isRemoved } = process;
+    const { machine, name, state, pod, isRemoved } = process;
     if (state === 'running' || isRemoved === true) return undefined;
-    if (this.findFault('power', machine)) return undefined;
+    if (this.machines.some((each) => each.name === machine && !each.on)) return undefined;
+    if (this.boots.some(({ subject }) => subject === machine)) return undefined;
 
     const [program = name] = name.split('/');
     const params = { program, machine: shortMachine(machine) };
-    const where = { machines: [machine], program, sinceMs: this.changedMs(process) };
-    if (!this.findFault('frozen', machine, name))
-      return { ...where, kind: 'stopped', sentence: texts.stopped(params) };
+    const where = { machines: [machine], program, pod, sinceMs: this.changedMs(process) };
+    if (state !== 'frozen') return { ...where, kind: 'stopped', sentence: texts.stopped(params) };
     return {
       ...where,
       kind: 'frozen',
@@ -196,20 +211,17 @@ export class Infrastructure {
     };
   }
 
-  private outageOfWire({ name = '', rule, fromMs }: LoggedFault): Outage | undefined {
-    if (rule === undefined) return undefined;
-
-    const sizeOf = (side: readonly string[]) => (side.includes('*') ? Infinity : side.length);
-    const [small, large] =
-      sizeOf(rule.from) <= sizeOf(rule.to) ? [rule.from, rule.to] : [rule.to, rule.from];
+  private outageOfWire({ name, rule, sinceMs }: FaultRecord): Outage {
+    const [small, large] = sidesOf(rule);
     const from = listOf(small.map(shortMachine));
     const to = large.includes('*') ? '…' : listOf(large.map(shortMachine));
-    const isCutOff = rule.kind === 'cut' && sizeOf(large) > 2;
+    const isCutOff = cutOffBy(rule, nodesAmong(this.machines)).length > 0;
     return {
       kind: rule.kind,
       machines: small,
       rule,
-      sinceMs: this.epochMs + fromMs,
+      isCutOff,
+      sinceMs: this.epochMs + sinceMs,
       sentence: isCutOff
         ? texts.cutOff({ from, count: small.length })
         : texts[rule.kind]({ from, to }),
@@ -223,8 +235,9 @@ export function describeOutages(outages: readonly Outage[]): readonly Sentence[]
   const unique = [...new Set(outages)];
   if (unique.length === 1) return unique.map(({ sentence }) => sentence);
 
-  const off = unique.flatMap(({ kind, machines }) => (kind === 'power' ? machines : []));
-  const others = unique.flatMap(({ kind, sentence }) => (kind === 'power' ? [] : sentence));
+  const isOff = ({ sentence }: Outage) => sentence.key === 'outage.power';
+  const off = unique.filter(isOff).flatMap(({ machines }) => machines);
+  const others = unique.filter((each) => !isOff(each)).map(({ sentence }) => sentence);
   if (off.length === 0) return others;
   return [texts.power({ machines: listOf(off.map(shortMachine)), count: off.length }), ...others];
 }

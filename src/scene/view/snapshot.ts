@@ -18,6 +18,7 @@ import type { Visits } from './visits.ts';
 import type { Command } from '#actions/command.ts';
 import { sameData } from '../history/diff.ts';
 import { rankRecords, type Ranking } from './subject.ts';
+import type { Infrastructure } from './infrastructure.ts';
 
 /** The parts of the scene's stores that close-ups read. */
 export interface History {
@@ -29,7 +30,7 @@ export interface History {
   readonly faults: FaultLog;
   readonly visits: Visits;
   readonly requests: Pick<RequestLog, 'find' | 'findLogin'>;
-  recordsAt(atMs: number): readonly SceneRecord[];
+  infrastructureAt(atMs: number): Infrastructure;
   applicationAt(atMs: number): Application;
   eventsOfPod(pod: string): readonly TraceEvent[];
   historyOf(podUid: string, container: string, atMs: number): ContainerHistory;
@@ -96,7 +97,7 @@ export class Snapshot {
   private readonly last: EventId;
   private app: Application | undefined;
   private ranked: Ranking | undefined;
-  private allRecords: readonly SceneRecord[] | undefined;
+  private machinery: Infrastructure | undefined;
 
   constructor(history: History, atMs: number, event?: TraceEvent, last = event?.id) {
     this.history = history;
@@ -133,8 +134,12 @@ export class Snapshot {
     return (this.ranked ??= rankRecords(this.everyRecord()));
   }
 
+  get infrastructure(): Infrastructure {
+    return (this.machinery ??= this.history.infrastructureAt(this.atMs));
+  }
+
   everyRecord(): readonly SceneRecord[] {
-    return (this.allRecords ??= this.history.recordsAt(this.atMs));
+    return this.infrastructure.records;
   }
 
   records<Table extends SceneRecord['table']>(table: Table) {

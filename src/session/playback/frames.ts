@@ -153,11 +153,11 @@ export class Frames {
     };
   }
 
-  /** An open step takes the outcome's place, and nobody can read one while skipping. */
+  /** An open step takes the outcome's place. */
   private takeOutcome(live: LiveRun, diff: SceneDiff, realMs: number): Frame['outcome'] {
-    const { playhead, sceneMs = live.nowMs, isPlaying, isSkipping } = this.player;
+    const { playhead, sceneMs = live.nowMs, isPlaying } = this.player;
     const entries = this.activity?.all ?? [];
-    if (entries.length === 0 || isInStory(playhead) || isSkipping) return undefined;
+    if (entries.length === 0 || isInStory(playhead)) return undefined;
 
     return this.outcomes?.take({
       entries,

@@ -1,9 +1,8 @@
 // Describes the moment that the map shows: the open entry's outcome, and the latest fault's close-up.
 // Both travel with the frame, so that they change together with the map.
-import type { Sentence } from '#actions/text.ts';
 import type { EventId } from '#kernel/host.ts';
 import { sameData } from '#scene/history/diff.ts';
-import { isActiveAt, type LoggedFault } from '#scene/history/fault-log.ts';
+import type { LoggedFault } from '#scene/history/fault-log.ts';
 import type { SceneDiff } from '#scene/history/records.ts';
 import type { Mechanism, MechanismCloseUps } from '#scene/map/mechanism.ts';
 import outcomeCode from '#scene/outcome.deferred.ts';
@@ -23,7 +22,7 @@ const pauseMsPerRecord = 0.25;
 
 /** The clocks tick together with the map's countdown, which counts whole seconds from its own end. */
 const phaseMsOf = (model: MechanismCloseUps['first'] | undefined): number =>
-  model?.name === 'clocks' ? (model.toleration?.startedMs ?? model.grace.dueMs ?? 0) : 0;
+  model?.name === 'clocks' ? (model.toleration?.dueMs ?? model.grace.dueMs ?? 0) : 0;
 
 export interface ShownMoment {
   /** Oldest first. */
@@ -34,6 +33,15 @@ export interface ShownMoment {
   readonly diff: SceneDiff;
   /** The real time while the cluster plays. Without it, no later frame may come, so this one can't wait. */
   readonly realMs: number | undefined;
+}
+
+function correctResults(entries: readonly Entry[], now: Snapshot): Outcome['results'] {
+  const corrections = entries.flatMap(({ root, result }) => {
+    const corrected = result?.about && outcomeCode().correctResult(result, now);
+    return corrected ? [[root, corrected] as const] : [];
+  });
+
+  return Object.fromEntries(corrections);
 }
 
 export class Outcomes {
@@ -71,7 +79,8 @@ export class Outcomes {
     const now = this.scene.snapshot(atMs);
     const outcome = {
       root: open?.root,
-      sentence: open && this.describe(open, now),
+      ...(open && this.describe(open, now)),
+      results: correctResults(begun, now),
       closeUp: fault && this.closeUpOf(fault, now),
     };
 
@@ -79,34 +88,30 @@ export class Outcomes {
   }
 
   /** Undefined if the entry has no story, or if its history is gone. */
-  describe({ root, atMs }: Pick<Entry, 'root' | 'atMs'>, now: Snapshot): Sentence | undefined {
+  describe(
+    { root, atMs }: Pick<Entry, 'root' | 'atMs'>,
+    now: Snapshot,
+  ): Pick<Outcome, 'sentence' | 'workloads'> | undefined {
     const { scene } = this;
-    const story = scene.story(root);
-    if (story === undefined || atMs < scene.store.oldestMs) return undefined;
+    const [story, recording] = [scene.story(root), scene.effects.get(root)];
+    if (story === undefined || recording === undefined || atMs < scene.store.oldestMs)
+      return undefined;
 
-    if (this.before?.atMs !== atMs - justBeforeMs) this.before = now.at(atMs - justBeforeMs);
-
-    const sources = { story, before: this.before, now };
+    const { commandOutcome, faultOutcome, workloadOutcomes } = outcomeCode();
     const caused = this.faultsOf(root, 'input');
-    const faults = caused.length > 0 ? caused : this.faultsOf(root, 'repair');
-    if (faults.every(({ fromMs }) => fromMs > now.atMs))
-      return outcomeCode().commandOutcome(sources);
+    const own = caused.length > 0 ? caused : this.faultsOf(root, 'repair');
+    if (own.every(({ fromMs, input }) => fromMs > now.atMs || input === 0))
+      return { sentence: commandOutcome(story, recording, now) };
 
     // One repair may end faults from different times. It's told as that of the latest.
-    const latest = this.faultsOf(entryRootOf(scene, faults.at(-1)?.input ?? 0), 'input');
-    const mechanism = this.mechanismOf(latest, now);
-    const isActive = faults.some((each) => isActiveAt(each, now.atMs));
-    const isStillSilent = (worker: string) =>
-      latest.some((each) => each.machine === worker && isActiveAt(each, now.atMs));
-    const silent = mechanism.workers.filter(isStillSilent);
-    const back = mechanism.workers.filter((worker) => !isStillSilent(worker));
+    const faults = this.faultsOf(entryRootOf(scene, own.at(-1)?.input ?? 0), 'input');
+    const mechanism = this.mechanismOf(faults, now);
+    const beforeMs = mechanism.sinceMs - justBeforeMs;
+    if (this.before?.atMs !== beforeMs) this.before = now.at(beforeMs);
 
-    return outcomeCode().faultOutcome(sources, {
-      mechanism: { ...mechanism, workers: isActive && silent.length > 0 ? silent : back },
-      isActive,
-      // A reboot is its own repair.
-      isRepair: this.faultsOf(root, 'repair').length > 0,
-    });
+    const sources = { faults, mechanism, before: this.before, now };
+    const workloads = workloadOutcomes(sources, scene);
+    return { workloads, sentence: faultOutcome(sources, workloads.length > 0) };
   }
 
   private closeUpOf({ root, atMs }: Entry, now: Snapshot): Outcome['closeUp'] {

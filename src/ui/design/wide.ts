@@ -15,3 +15,5 @@ export const useIsWide = (): boolean => useMediaQuery(wide);
 export const useIsSideways = (): boolean => useMediaQuery(sideways);
 /** Whether the card, Files and the picture fit side by side. */
 export const useHasThreeColumns = (): boolean => useMediaQuery('(min-width: 1240px)');
+/** Whether Activity has room for only a few lines, as on a small laptop or a phone. */
+export const useIsShort = (): boolean => useMediaQuery('(height < 780px), (width < 900px)');

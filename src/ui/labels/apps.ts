@@ -32,6 +32,7 @@ export const appsLabels = defineTexts('apps:', {
   'health.suspended': 'suspended',
   'health.failed': 'failed',
 
+  'pod.down': 'down',
   'pod.on': 'on {{node}}',
   'pod.pending': 'Pending',
   'pod.creating': 'waiting',

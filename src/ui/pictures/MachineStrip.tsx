@@ -5,9 +5,10 @@ import { shortMachine } from '#scene/history/names.ts';
 import { useSay } from '../i18n/say.ts';
 import { useScene } from '../store/use-page.ts';
 import { useLitMachines } from './map/light.ts';
-import { isNodeRole, sideOf } from './map/machines/looks.ts';
+import { isNodeRole } from './map/machines/looks.ts';
 import { uiLabels } from '../labels/ui.ts';
 import css from './picture.module.css';
+import { machineFacts } from '../store/picture/scene-store.ts';
 
 const maxShown = 7;
 
@@ -15,11 +16,11 @@ export function MachineStrip() {
   const say = useSay();
   const machines = useScene((scene) => scene.machines);
   const failing = useScene(
-    useShallow(({ machines: all, nodes, faults }) =>
-      [...all.keys()].filter(
+    useShallow((scene) =>
+      [...scene.machines.keys()].filter(
         (name) =>
-          (nodes.get(name)?.ready ?? 'True') !== 'True' ||
-          sideOf(faults.values(), name) === 'small',
+          (scene.nodes.get(name)?.ready ?? 'True') !== 'True' ||
+          machineFacts(scene).node(name).isCutOff,
       ),
     ),
   );

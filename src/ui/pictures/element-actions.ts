@@ -33,6 +33,7 @@ import type { Page } from '../store/page.ts';
 import { uiLabels } from '../labels/ui.ts';
 import { etcdLabels } from '../labels/etcd.ts';
 import { appsLabels } from '../labels/apps.ts';
+import { machinesOf } from '#scene/history/network-rules.ts';
 
 const texts = defineTexts('element-action', {
   drain: 'Drain',
@@ -90,9 +91,7 @@ function machineActions(page: Page, { name, role, on }: MachineRecord): ElementA
   const node = state.nodes.get(name);
   const isChosen = page.view.state.chosenMachines.includes(name);
   const others = [...state.machines.keys()].filter((other) => other !== name);
-  const faults = [...state.faults.values()].filter(
-    ({ rule }) => rule.from.includes(name) || rule.to.includes(name),
-  );
+  const faults = [...state.faults.values()].filter(({ rule }) => machinesOf(rule).includes(name));
   const isolation = faults.find((fault) => isPartition(fault) && cutSide(fault).includes(name));
   const powerOff = danger(
     say(uiLabels[role === 'registry' ? 'menu.registryDown' : 'menu.powerOff']()),

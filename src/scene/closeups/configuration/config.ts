@@ -1,7 +1,7 @@
 // The close-up of a ConfigMap or Secret: a value at its source, and as a container sees it.
 import { configSourcesOf } from '#api/core/config-sources.ts';
 import { isActive } from '#api/core/pod-state.ts';
-import type { ConfigMap, Pod } from '#api/generated/core-v1.ts';
+import type { ConfigMap, Pod, EnvFromSource } from '#api/generated/core-v1.ts';
 import { parseRef, type Ref } from '../../view/catalog.ts';
 import { podTile, truncate, type PodTile, type Truncated } from '../pod-tile.ts';
 import { ofType, type Snapshot } from '../../view/snapshot.ts';
@@ -46,12 +46,16 @@ export interface ConfigModel {
 export const maskedValue = '••••••';
 const maxLength = 26;
 
-/** How the containers of a pod read these keys of a ConfigMap or Secret. */
+/**
+ * How the containers of a pod read these keys of a ConfigMap or Secret. `keysOf` has those of the
+ * other sources, because `env` and a later `envFrom` hide a variable of the same name.
+ */
 export function* usesOf(
   { spec }: Pod,
   kind: string,
   name: string,
   keys: readonly string[],
+  keysOf: (source: EnvFromSource) => readonly string[] = () => [],
 ): Iterable<ConfigUse> {
   const isSecret = kind === 'Secret';
   for (const each of [...spec.containers, ...(spec.initContainers ?? [])]) {
@@ -75,9 +79,17 @@ export function* usesOf(
       if (source?.name === name) yield { how: 'env', container, key: source.key, target };
     }
 
-    for (const { prefix = '', secretRef, configMapRef } of envFrom)
-      if ((isSecret ? secretRef : configMapRef)?.name === name)
-        for (const key of keys) yield { how: 'env', container, key, target: prefix + key };
+    for (const [at, { prefix = '', secretRef, configMapRef }] of envFrom.entries()) {
+      if ((isSecret ? secretRef : configMapRef)?.name !== name) continue;
+
+      const later = envFrom
+        .slice(at + 1)
+        .flatMap((source) => keysOf(source).map((key) => (source.prefix ?? '') + key));
+      const hidden = [...later, ...env.map((variable) => variable.name)];
+      for (const key of keys)
+        if (!hidden.includes(prefix + key))
+          yield { how: 'env', container, key, target: prefix + key };
+    }
   }
 }
 
@@ -141,12 +153,19 @@ export function configModel(snapshot: Snapshot, subject: ConfigSubject): ConfigM
     return kind === 'Secret' ? maskedValue : shorten(value, maxLength);
   };
 
+  const keysOf = ({ secretRef, configMapRef }: EnvFromSource) => {
+    const { name: other = '' } = secretRef ?? configMapRef ?? {};
+    return Object.keys(
+      snapshot.get<ConfigMap>(secretRef ? 'Secret' : 'ConfigMap', namespace, other)?.data ?? {},
+    );
+  };
+
   const isChosen = ({ metadata }: Pod) => `${namespace}/${metadata.name}` === subject.pod;
   const pods = snapshot
     .list<Pod>('Pod', namespace)
     .filter((each) => isActive(each) && [...usesOf(each, kind, name, keys)].length > 0);
   const pod = pods.find(isChosen) ?? pods[0];
-  const uses = (pod ? [...usesOf(pod, kind, name, keys)] : []).map((use) => {
+  const uses = (pod ? [...usesOf(pod, kind, name, keys, keysOf)] : []).map((use) => {
     const readMs = pod && readMsOf(snapshot, pod, subject.ref, use);
     if (readMs === undefined) return { ...use, value: undefined, isStale: false };
 

@@ -1,9 +1,10 @@
 // The members of etcd at one moment, for the close-ups of a write and of an election.
 import { ascending } from '#api/meta/order.ts';
 import type { EtcdRole } from '#programs/control-plane/etcd/events.ts';
-import { cutsRaft, etcdAfter, quorumOf, type EtcdGroup } from '../../history/etcd-group.ts';
+import { cutsRaft } from '../../history/network-rules.ts';
 import { shortMachine } from '../../history/names.ts';
 import { ofType, type Snapshot } from '../../view/snapshot.ts';
+import { quorumOf } from '../../facts/etcd.ts';
 
 export interface Member {
   readonly machine: string;
@@ -70,7 +71,3 @@ export const leaderOf = (members: readonly Member[]): Member | undefined =>
 /** The size of a quorum. Learners do not vote, so they do not count. */
 export const majorityOf = (members: readonly Member[]): number =>
   quorumOf(members.filter(({ role }) => role !== 'learner').length);
-
-/** Which members are connected, and whether they form a quorum. */
-export const etcdGroupOf = (snapshot: Snapshot): EtcdGroup =>
-  etcdAfter([...snapshot.records('process'), ...snapshot.records('fault')], {});

@@ -7,11 +7,11 @@ import { computeStayMs, tolerates, toleratesTaint } from '#api/core/tolerations.
 import type { DaemonSet } from '#api/generated/apps-v1.ts';
 import type { Node, Pod, Taint, Toleration } from '#api/generated/core-v1.ts';
 import { isSystemNamespace } from '../../view/application.ts';
-import { isolates, firstSideOf } from '../../history/etcd-group.ts';
 import { shortMachine } from '../../history/names.ts';
 import { podTile } from '../pod-tile.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
 import { labelTexts, type Candidate, type MatchTable } from './table.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const texts = defineTexts('match.node', {
   podsOn: 'Pods on {{node}}',
@@ -143,19 +143,11 @@ export function daemonSetTable(snapshot: Snapshot, namespace: string, name: stri
   } satisfies MatchTable;
 }
 
-/** Why a machine is unreachable, if it is. A partition cuts off its first side. */
+/** Why a machine is unreachable, if it is. */
 export function outageOf(snapshot: Snapshot, machine: string): 'off' | 'cut' | undefined {
-  const faults = snapshot.faults();
-  if (faults.some((each) => each.kind === 'power' && each.machine === machine)) return 'off';
-
-  const isCut = faults.some(({ rule }) => {
-    if (rule === undefined) return false;
-
-    const side = firstSideOf(rule);
-    return isolates(rule) && rule.family === undefined && !rule.oneWay && side.includes(machine);
-  });
-
-  return isCut ? 'cut' : undefined;
+  const { outages, isCutOff } = factsOf(snapshot).node(machine);
+  if (outages.some(({ kind }) => kind === 'power')) return 'off';
+  return isCutOff ? 'cut' : undefined;
 }
 
 /** The other working nodes that run pods of the same controller. */

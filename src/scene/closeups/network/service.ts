@@ -22,6 +22,14 @@ export interface ServiceSubject {
   readonly pod?: string;
   /** The pods whose endpoints have just changed. A long list keeps them. */
   readonly changed?: readonly string[];
+  /** What the diagnosis has found wrong with the target port. */
+  readonly mismatch?: PortMismatch | undefined;
+}
+
+/** A target port that takes no connections, and the pod's ports as a list, which may be ''. */
+export interface PortMismatch {
+  readonly port: string | number;
+  readonly open: string;
 }
 
 /** One pod, with its place in the Service's EndpointSlice and in kube-proxy's rules. */
@@ -71,6 +79,7 @@ export interface ServiceModel {
    */
   readonly policy: IngressPolicy | undefined;
   readonly focus: 'slice' | 'rules' | undefined;
+  readonly mismatch?: PortMismatch | undefined;
 }
 
 const maxRows = 4;
@@ -211,5 +220,6 @@ export function serviceModel(
       .map(({ metadata }) => metadata.name),
     policy: findPolicy(snapshot, namespace, name),
     focus: subject.focus,
+    mismatch: subject.mismatch,
   };
 }

@@ -15,7 +15,7 @@ import type { Request } from '../../view/request.ts';
 import { FileLog } from '../../view/file-log.ts';
 import { EventLog } from '../../view/event-log.ts';
 import { Snapshot, type History } from '../../view/snapshot.ts';
-import { faultsIn } from '../../history/testing/literal-faults.ts';
+import { faultsIn, withPods } from '../../history/testing/literal-faults.ts';
 import { Visits } from '../../view/visits.ts';
 
 export const namespace = 'shop';
@@ -172,7 +172,8 @@ export class LiteralHistory {
   }
 
   private history(): History {
-    const { keys, log, events, records, request } = this;
+    const { keys, log, events, request } = this;
+    const records = withPods(this.records, catalogAt(keys, Infinity, 0));
     const observations = new Observations();
     const faults = faultsIn(records);
     const infrastructure = new Infrastructure(records, faults.active, () => undefined, 0);
@@ -187,7 +188,7 @@ export class LiteralHistory {
         findLogin: () => undefined,
         find: () => request && { request, atMs: 0, isMain: true, events },
       },
-      recordsAt: () => records,
+      infrastructureAt: () => infrastructure,
       applicationAt: (atMs) =>
         new Application(catalogAt(keys, atMs, 0), observations.at(atMs), atMs, infrastructure),
       eventsOfPod: (pod) => events.filter(({ data }) => 'pod' in data && data.pod === pod),

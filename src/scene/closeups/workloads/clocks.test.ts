@@ -13,7 +13,7 @@ const slice = (ready: boolean) => ({
 });
 
 /** w1's last heartbeat is at 100 seconds. */
-function modelAt(atMs: number) {
+function modelAt(atMs: number, hasTimer = true) {
   const history = new LiteralHistory().trace('controller.node-monitor', { graceMs: 50_000 });
   history.put('Node', 'w1', node('True')).powerOff('w1');
   history
@@ -44,6 +44,15 @@ function modelAt(atMs: number) {
     .pod('web-c', { metadata, spec: { nodeName: 'w3' } });
   // It comes first by its name, but is from a later scaling.
   history.at(285_000).pod('web-0', { metadata, spec: { nodeName: 'w2' } });
+
+  const timer = {
+    reason: 'toleration',
+    subject: 'shop/web-a',
+    sinceMs: 160_000,
+    untilMs: 280_000,
+  } as const;
+  if (hasTimer && atMs >= timer.sinceMs && atMs < timer.untilMs)
+    history.records.push({ table: 'wait', id: '', machine: '', process: '', ...timer });
 
   return clocksModel(history.snapshot(atMs), { name: 'clocks', node: 'w1' });
 }
@@ -101,3 +110,6 @@ it.each([
   const subject = { name: 'clocks', node: 'w1', sinceMs: 100_000 } as const;
   expect(clocksModel(history.snapshot(120_000), subject)).toMatchObject({ runningSinceMs });
 });
+
+it('counts down to no eviction while no controller does', () =>
+  expect(modelAt(200_000, false)).toMatchObject({ toleration: { startedMs: undefined } }));

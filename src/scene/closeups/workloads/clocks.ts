@@ -8,13 +8,13 @@ import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import { podRecord } from '../../history/reducers/pods.ts';
 import { shortMachine, shortPod } from '../../history/names.ts';
-import { etcdGroupOf } from '../control-plane/members.ts';
 import { isReadyEndpoint, isSliceOf } from '../network/service.ts';
 import { ofType, type Snapshot, type Version } from '../../view/snapshot.ts';
 import type { ClocksFocus } from '../subject.ts';
 import { visitorBuckets, type VisitorBucket } from '../visitors.ts';
 import { worstLossFirst } from '../../view/subject.ts';
 import { podTile, type PodTile } from '../pod-tile.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 /** `sinceMs` is when the node lost power or its connection, if known. */
 export interface ClocksSubject {
@@ -201,11 +201,6 @@ const hasLostPower = (snapshot: Snapshot, node: string, sinceMs = snapshot.atMs)
     moment.records('machine').some(({ name, on }) => name === node && !on),
   );
 
-function lacksQuorum(snapshot: Snapshot): boolean {
-  const { members, together, needed } = etcdGroupOf(snapshot);
-  return members.length > 0 && together.length < needed;
-}
-
 export function clocksModel(
   snapshot: Snapshot,
   { node, sinceMs, focus }: ClocksSubject,
@@ -239,17 +234,23 @@ export function clocksModel(
       atMs < (backMs ?? Infinity) &&
       object?.metadata.deletionTimestamp !== undefined,
   )?.atMs;
+  const facts = factsOf(snapshot);
+  const eviction = facts.timer(
+    'toleration',
+    `${shown?.pod.metadata.namespace}/${shown?.pod.metadata.name}`,
+  );
+  // A story shows the taint just before the controller starts its timer.
+  const isTolerating = isAway && (eviction !== undefined || nowMs - (taintedMs ?? 0) < inFlightMs);
   const toleration = shown && {
     durationMs: (tolerationSecondsOf(shown.pod) ?? 0) * 1000,
-    startedMs: isAway || givenUpMs !== undefined ? taintedMs : undefined,
+    startedMs: isTolerating || givenUpMs !== undefined ? taintedMs : undefined,
+    dueMs: eviction?.untilMs,
     endedMs: givenUpMs,
   };
   const { graceMs } = monitor.data;
   const lastMs = (taintedMs ?? originMs + graceMs) + (toleration?.durationMs ?? 0);
-  const isCounting = isAway && !lacksQuorum(snapshot);
-  const wait = snapshot
-    .records('wait')
-    .find(({ reason, subject }) => reason === 'node-heartbeat' && subject === node);
+  const isCounting = isAway && facts.etcd.state !== 'no-majority';
+  const wait = facts.timer('node-heartbeat', node);
 
   const service = shown && serviceOf(snapshot, shown.pod);
   return {

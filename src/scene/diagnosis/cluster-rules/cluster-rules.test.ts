@@ -1,7 +1,6 @@
 // Tests the rules about the cluster itself, and the health line, on literal machines and processes.
 import { describe, expect, it } from 'vitest';
 import { say } from '../../story/testing/words.ts';
-import { decideChanges } from '../control-plane.ts';
 import { diagnose } from '../diagnose.ts';
 import {
   ago,
@@ -12,6 +11,7 @@ import {
   withWeb,
   type LiteralCluster,
 } from '../testing/literal-cluster.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const single = () => withWeb().controlPlane();
 const ha = (masters = 3) => withWeb().controlPlane(masters);
@@ -155,7 +155,7 @@ describe('the API server', () => {
     ["a master's wrong clock", single().machine('m1', { skewMs: 60_000 }), 'unknown'],
     ['a clock that is almost right', single().machine('m1', { skewMs: 59_999 }), 'work'],
   ])('takes changes with %s', (_, broken, expected) =>
-    expect(decideChanges(broken.application().infrastructure)).toBe(expected),
+    expect(factsOf(broken.application()).changes).toBe(expected),
   );
 });
 
@@ -168,14 +168,14 @@ describe('leader election', () => {
 
   it('has no scheduler', () =>
     expect(waiting().process('m1/kube-scheduler', stopped).report).toMatchInlineSnapshot(`
-    "broken no-leader: No scheduler is active
-    The scheduler on m1 isn’t running / Only the scheduler that holds the Lease is active. There’s no leader, and no standby to take over.
-    consequences: New pods stay Pending
-    at: Cluster//kube-scheduler
-    affects: Deployment/team/db
-    run: kubectl get lease kube-scheduler -n kube-system
-    close-up: lease kube-scheduler"
-  `));
+      "broken no-leader: No scheduler is active
+      The scheduler on m1 isn’t running / Only the scheduler that holds the Lease is active. There’s no leader, and no standby to take over.
+      consequences: db has no serving pods / New pods stay Pending
+      at: Cluster//kube-scheduler
+      affects: Deployment/team/db
+      run: kubectl get lease kube-scheduler -n kube-system
+      close-up: lease kube-scheduler"
+    `));
   it('has no controller manager', () =>
     expect(waiting().process('m1/kube-controller-manager', { state: 'frozen' }).report)
       .toMatchInlineSnapshot(`
@@ -206,15 +206,15 @@ describe('leader election', () => {
 describe('a node', () => {
   it('has just lost power', () =>
     expect(single().service('web').powerOff('w1').report).toMatchInlineSnapshot(`
-    "broken node-lost: w1 is powered off
-    The kubelet on \`w1\` has stopped reporting. The node’s status still says Ready.
-    consequences: Services still send requests to its pods, and those requests fail
-    at: Node//w1
-    affects: Deployment/team/web
-    run: kubectl describe node w1
-    close-up: clocks w1 3540000
-    remedy: Power on w1 {"do":"power","machine":"w1","on":true}"
-  `));
+      "broken node-lost: w1 is powered off
+      The kubelet on \`w1\` has stopped reporting. The node’s status still says Ready.
+      consequences: web has no serving pods / Services still send requests to its pods, and those requests fail
+      at: Node//w1
+      affects: Deployment/team/web
+      run: kubectl describe node w1
+      close-up: clocks w1 3540000
+      remedy: Power on w1 {"do":"power","machine":"w1","on":true}"
+    `));
 
   it('is silent, and its pods are counted', () => {
     const broken = single()
@@ -230,7 +230,7 @@ describe('a node', () => {
     expect(broken.report).toMatchInlineSnapshot(`
       "broken node-lost: w1 isn’t responding
       The kubelet on \`w1\` has stopped reporting, and the node is NotReady.
-      consequences: StatefulSet \`db\` won’t replace its pod until the old one is confirmed stopped / Its 3 pods get no traffic and are evicted after five minutes by default
+      consequences: db has no serving pods / StatefulSet \`db\` won’t replace its pod until the old one is confirmed stopped / Your 3 pods there get no traffic and are evicted after five minutes by default
       at: Node//w1
       affects: Deployment/team/client Deployment/team/web StatefulSet/team/db
       run: kubectl describe node w1
@@ -268,13 +268,13 @@ describe('a node', () => {
     [
       'cut off from everything',
       single().fault('w1', '*'),
-      'Services still send requests to its pods, and those requests fail',
+      'web has no serving pods,Services still send requests to its pods, and those requests fail',
     ],
     ['cut off only from the control plane', single().fault('w1', 'm1'), ''],
     [
       'off, with no controller manager',
       single().powerOff('w1').process('m1/kube-controller-manager', stopped),
-      'Its pods can’t be removed from their Services, so the requests sent to them fail',
+      'web has no serving pods,Its pods can’t be removed from their Services, so the requests sent to them fail',
     ],
   ])('that is %s', (_, broken, consequence) => {
     const lost = broken.service('web').problems.find(({ rule }) => rule === 'node-lost');

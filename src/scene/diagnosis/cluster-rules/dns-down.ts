@@ -1,10 +1,11 @@
 // No pod serves the cluster's DNS Service, so no name can be resolved.
 import { defineTexts } from '#actions/text.ts';
-import { isOwn } from '../../view/application.ts';
+import { isOwn, wantedOf } from '../../view/application.ts';
 import { describeOutages } from '../../view/infrastructure.ts';
-import { wantedOf } from '../../apps/cards.ts';
 import type { Rule } from '../problem.ts';
 import { isStarting } from '../shared-findings.ts';
+import { factsOf } from '../../facts/facts.ts';
+import type { Endpoint } from '#api/generated/discovery-v1.ts';
 
 const texts = defineTexts('problem.dns-down', {
   title: 'Cluster DNS is down',
@@ -21,11 +22,15 @@ export const dnsDown: Rule = {
     const service = app.catalog.get('Service', 'kube-system', 'kube-dns');
     if (service === undefined || !app.catalog.knows('EndpointSlice')) return;
 
-    const losses = app
-      .endpointsOf(service)
-      .map(({ nodeName = '' }) => app.infrastructure.outagesOf(nodeName, 'coredns'));
-    const hasWorkingEndpoint = losses.some((outages) => outages.length === 0);
-    if (hasWorkingEndpoint) return;
+    const facts = factsOf(app);
+    const endpoints = app.endpointsOf(service);
+    const isUp = ({ addresses: [ip = ''] }: Endpoint) =>
+      facts.pod(app.podAt(ip)?.uid ?? '')?.actual !== 'down';
+    if (endpoints.some(isUp)) return;
+
+    const losses = endpoints.map(({ nodeName = '' }) =>
+      app.infrastructure.outagesOf(nodeName, 'coredns'),
+    );
 
     const [workload] = app.selectedBy(service);
     const isScaledAway = workload !== undefined && wantedOf(workload) === 0;

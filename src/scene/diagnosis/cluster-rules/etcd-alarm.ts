@@ -1,8 +1,8 @@
 // etcd has raised an alarm, and rejects writes until someone clears it.
 import { defineTexts } from '#actions/text.ts';
 import { partOfCluster, type Rule } from '../problem.ts';
-import { readControlPlane } from '../control-plane.ts';
 import { withoutWrites } from '../shared-findings.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const texts = defineTexts('problem.etcd-alarm', {
   title: 'etcd is rejecting writes',
@@ -16,19 +16,18 @@ export const etcdAlarm: Rule = {
   name: 'etcd-alarm',
   level: 'broken',
   *find(app) {
-    const { together } = readControlPlane(app.infrastructure).etcd;
-    const alarm = together.find((member) => member.alarm !== undefined)?.alarm;
+    const { alarm } = factsOf(app).etcd;
     if (alarm === undefined) return;
 
-    const { consequences, explains } = withoutWrites(app);
+    const { consequences, ...rest } = withoutWrites(app);
     yield {
+      ...rest,
       about: partOfCluster('etcd'),
       title: texts.title(),
       headline: texts.headline({ alarm }),
       sentence: texts[alarm](),
       // Reads still work, so kubectl does get a response.
       consequences: consequences.slice(1),
-      explains,
       commands: ['etcdctl alarm list'],
     };
   },

@@ -2,9 +2,9 @@
 import { defineTexts } from '#actions/text.ts';
 import type { Application } from '../../view/application.ts';
 import { findUnmounted } from '../component-errors.ts';
-import { readControlPlane } from '../control-plane.ts';
 import { partOfCluster, type Rule } from '../problem.ts';
 import { systemWorkloads } from '../shared-findings.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const texts = defineTexts('problem.etcd-started-empty', {
   title: 'etcd started without its data',
@@ -15,7 +15,7 @@ const texts = defineTexts('problem.etcd-started-empty', {
 
 /** One of the members, if all that form the cluster have lost their data. A single one catches up. */
 export function findEmptyEtcd({ infrastructure, observed }: Application) {
-  const members = readControlPlane(infrastructure).etcd.together.map(({ machine }) => ({
+  const members = factsOf(infrastructure).etcd.together.map((machine) => ({
     machine,
     dataDir: observed.components.emptiedDataDirOf(machine) ?? '',
   }));

@@ -1,10 +1,9 @@
 // Too few etcd members are running and connected to each other, so nothing can be written.
 import { defineTexts } from '#actions/text.ts';
 import { partOfCluster, type Rule } from '../problem.ts';
-import { quorumOf } from '../../history/etcd-group.ts';
 import { listOf, shortMachine } from '../../history/names.ts';
-import { readControlPlane } from '../control-plane.ts';
 import { isStarting, withoutWrites } from '../shared-findings.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const texts = defineTexts('problem.etcd-without-majority', {
   title: 'etcd has lost quorum',
@@ -21,14 +20,14 @@ export const etcdWithoutMajority: Rule = {
   level: 'broken',
   lesson: 'majority',
   *find(app) {
-    const { state, size, together, outages } = readControlPlane(app.infrastructure).etcd;
+    const { state, size, needed, together, outages } = factsOf(app).etcd;
     const isGone =
       state === 'absent' && app.infrastructure.processesOf('kube-apiserver').length > 0;
     if ((state !== 'no-majority' && !isGone) || (outages.length === 0 && isStarting(app))) return;
 
     const counts = { left: together.length, all: size };
-    const members = listOf(together.map(({ machine }) => shortMachine(machine)));
-    const needed = quorumOf(size);
+    const members = listOf(together.map(shortMachine));
+
     const words =
       together.length === 0
         ? { title: texts.goneTitle(), headline: texts.goneHeadline(), sentence: texts.gone() }

@@ -1,9 +1,9 @@
 // A component keeps logging the same error, although the cluster has no known fault.
 import { defineTexts } from '#actions/text.ts';
 import { shortMachine } from '../../history/names.ts';
-import { readControlPlane } from '../control-plane.ts';
 import { partOfMachine, type Rule } from '../problem.ts';
 import { hasClusterFault } from '../routes.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const texts = defineTexts('problem.keeps-logging', {
   title: '{{program, part, The}} on {{machine}} keeps logging an error',
@@ -17,7 +17,7 @@ export const keepsLogging: Rule = {
     // During a fault, most components log errors that are only its effects.
     if (hasClusterFault(earlier)) return;
 
-    const hasServer = readControlPlane(app.infrastructure).servers.length > 0;
+    const hasServer = factsOf(app).servers.length > 0;
     for (const { machine, author: program, text } of app.observed.components.repeatedErrors) {
       // Every other component needs an API server.
       if (!hasServer && program !== 'etcd') continue;

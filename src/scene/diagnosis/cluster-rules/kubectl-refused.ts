@@ -2,8 +2,8 @@
 // doesn't say who is at fault: the API server passes on a kubelet's "Unauthorized" as its own.
 import { defineTexts } from '#actions/text.ts';
 import { shortMachine } from '../../history/names.ts';
-import { findBlockedWay, readControlPlane } from '../control-plane.ts';
 import { partOfMachine, type Rule } from '../problem.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const texts = defineTexts('problem.kubectl-refused', {
   title: 'The last kubectl command on {{machine}} failed',
@@ -16,13 +16,13 @@ export const kubectlRefused: Rule = {
   // The command may have had a typo, or may have been meant to fail.
   level: 'note',
   *find({ infrastructure, observed }) {
-    if (readControlPlane(infrastructure).servers.length === 0) return;
+    if (factsOf(infrastructure).servers.length === 0) return;
 
     // A rejected manifest has its own problem.
     const isTold = (text: string) =>
       observed.refusals.some(({ message }) => text.includes(message));
     for (const { machine, text } of observed.components.refusals)
-      if (findBlockedWay(infrastructure, machine).length === 0 && !isTold(text))
+      if (factsOf(infrastructure).obstaclesToApi(machine).length === 0 && !isTold(text))
         yield {
           about: partOfMachine(machine),
           certainty: 'assumed',

@@ -2,8 +2,8 @@
 import { defineTexts } from '#actions/text.ts';
 import type { Application } from '../../view/application.ts';
 import { partOfCluster, type Rule } from '../problem.ts';
-import { findBlockedWay, readControlPlane } from '../control-plane.ts';
 import { isStarting, withoutWrites } from '../shared-findings.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const texts = defineTexts('problem.no-api-server', {
   title: 'No API server is available',
@@ -39,13 +39,13 @@ export const noApiServer: Rule = {
   level: 'broken',
   *find(app) {
     const { infrastructure } = app;
-    const { etcd, servers } = readControlPlane(infrastructure);
+    const { etcd, servers } = factsOf(infrastructure);
     if (etcd.state !== 'led') return;
 
     const all = infrastructure.processesOf('kube-apiserver');
     const base = { ...withoutWrites(app), about: partOfCluster('kube-apiserver') };
     if (servers.length > 0) {
-      const outages = findBlockedWay(infrastructure, 'laptop');
+      const outages = factsOf(infrastructure).obstaclesToApi('laptop');
       if (outages.length === 0) return;
       yield {
         ...base,
@@ -70,9 +70,7 @@ export const noApiServer: Rule = {
       const outages = [
         ...all.flatMap(({ machine }) => infrastructure.outagesOf(machine, 'kube-apiserver')),
         ...all.flatMap((server) =>
-          etcd.together.flatMap(({ machine }) =>
-            infrastructure.cutsBetween(server.machine, machine),
-          ),
+          etcd.together.flatMap((machine) => infrastructure.cutsBetween(server.machine, machine)),
         ),
         ...etcd.outages,
       ];

@@ -1,56 +1,53 @@
 // A node has stopped reporting. The simulation detects this immediately, but the API only after a
 // delay.
 import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { Node } from '#api/generated/core-v1.ts';
+import type { Node, Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { parseTime } from '#api/meta/time.ts';
-import { hasEnded, isAlive, isOwn, type Application } from '../../view/application.ts';
+import {
+  hasEnded,
+  isAlive,
+  isOwn,
+  type Application,
+  type Workload,
+} from '../../view/application.ts';
 import type { Entry } from '../../view/catalog.ts';
 import { describe, type Finding, type Rule } from '../problem.ts';
 import { listOf, shortMachine } from '../../history/names.ts';
-import { findBlockedWay, readControlPlane, storesWrites } from '../control-plane.ts';
-import { describeOutages, type Outage } from '../../view/infrastructure.ts';
-import { leadershipOf } from './no-leader.ts';
+import { describeOutages } from '../../view/infrastructure.ts';
 import { ofToleration, ofWaitOnNode } from '../../settings/eviction.ts';
+import { factsOf } from '../../facts/facts.ts';
+import { isReady } from '#api/core/pod-state.ts';
+import { recordOf, usersWorkloads } from '../../facts/workload.ts';
+import { describeNodes, stateOfNode } from '../../facts/node.ts';
 
 const texts = defineTexts('problem.node-lost', {
   title: '{{name}} isn’t responding',
+  stranded: 'The pods on {{name}} are down',
   several: '{{names, and}} aren’t responding',
   usual: 'The kubelet on `{{name}}` has stopped reporting, and the node is NotReady.',
   unnoticed: 'The kubelet on `{{name}}` has stopped reporting. The node’s status still says Ready.',
   listed: 'Services still send requests to its pods, and those requests fail',
   listedForGood: 'Its pods can’t be removed from their Services, so the requests sent to them fail',
   evicted: {
-    one: 'Its pod gets no traffic and is evicted after five minutes by default',
-    other: 'Its {{count}} pods get no traffic and are evicted after five minutes by default',
+    one: 'Your pod there gets no traffic and is evicted after five minutes by default',
+    other: 'Your {{count}} pods there get no traffic and are evicted after five minutes by default',
   },
   evictedLater: {
-    one: 'Its pod gets no traffic and is evicted when its toleration ends',
-    other: 'Its {{count}} pods get no traffic, and each is evicted when its toleration ends',
+    one: 'Your pod there gets no traffic and is evicted when its toleration ends',
+    other: 'Your {{count}} pods there get no traffic, and each is evicted when its toleration ends',
   },
   kept: {
-    one: 'Its pod gets no traffic, and no eviction is scheduled',
-    other: 'Its {{count}} pods get no traffic, and no eviction is scheduled',
+    one: 'Your pod there gets no traffic, and no eviction is scheduled',
+    other: 'Your {{count}} pods there get no traffic, and no eviction is scheduled',
   },
   held: 'StatefulSet `{{name}}` won’t replace its pod until the old one is confirmed stopped',
   noNewPods: 'New pods aren’t scheduled there',
 });
 
-/**
- * The outages that stop this node's kubelet from reporting, except those that affect every kubelet.
- */
-function outagesOfNode({ infrastructure }: Application, name: string): readonly Outage[] {
-  const own = infrastructure.outagesOf(name, 'kubelet');
-  if (own.length > 0) return own;
-
-  const { servers } = readControlPlane(infrastructure);
-  const blocked =
-    servers.length > 0
-      ? findBlockedWay(infrastructure, name)
-      : infrastructure.cutsBetween(name, 'laptop');
-
-  return blocked.filter(({ kind, machines }) => kind === 'cut' && machines.includes(name));
-}
+/** It has power again, but its kubelet can't learn which pods to start. */
+const isStranded = (app: Application, { name }: Entry): boolean =>
+  !factsOf(app).node(name).isReporting && stateOfNode(factsOf(app), name) === 'stranded';
 
 /** The controller reports its countdowns. A real cluster shows only the taint that starts them. */
 function isEvicting(
@@ -60,54 +57,86 @@ function isEvicting(
 ): boolean {
   if (infrastructure.machines.length === 0)
     return node.object.spec?.taints?.some(({ effect }) => effect === 'NoExecute') === true;
-  return pods.some(({ namespace, name }) => infrastructure.podsToEvict.has(`${namespace}/${name}`));
+  return pods.some(({ namespace, name }) =>
+    factsOf(infrastructure).timer('toleration', `${namespace}/${name}`),
+  );
 }
 
-function describeLoss(app: Application, node: Entry<Node>, outages: readonly Outage[]): Finding {
+/** A lost node explains why its pods aren't ready, unless one has a failure of its own too. */
+function isOnlyStranded(app: Application, pod: Entry<Pod>): boolean {
+  const { mark, actual, status, readyContainers, totalContainers } = recordOf(app, pod);
+  const failsProbe = actual === 'running' && readyContainers < totalContainers;
+  return !(mark === 'failing' && status !== 'Unknown') && actual !== 'failing' && !failsProbe;
+}
+
+/** What happens to the user's pods on a node that is NotReady. */
+function describeFate(app: Application, node: Entry<Node>, pods: readonly Entry<Pod>[]): Sentence {
+  const { length: count } = pods;
+  if (count === 0) return texts.noNewPods();
+  if (!isEvicting(app, node, pods)) return texts.kept({ count });
+
+  const isUsual = pods.every(
+    (pod) => ofToleration(pod, node.object.spec?.taints ?? []).length === 0,
+  );
+  return isUsual ? texts.evicted({ count }) : texts.evictedLater({ count });
+}
+
+function describeState(app: Application, node: Entry<Node>): Pick<Finding, 'title' | 'sentence'> {
+  const name = shortMachine(node.name);
+  const [outage] = factsOf(app).node(node.name).outages;
+  const [state] = describeNodes(factsOf(app), [node.name]);
+  if (state?.name === 'stranded')
+    return { title: texts.stranded({ name }), sentence: state.sentence };
+
+  return {
+    title: outage?.sentence ?? texts.title({ name }),
+    sentence: (isReady(node.object) ? texts.unnoticed : texts.usual)({ name: node.name }),
+  };
+}
+
+function describeLoss(app: Application, node: Entry<Node>): Finding {
+  const facts = factsOf(app);
+  const { outages, isCutOff } = facts.node(node.name);
   const ready = findCondition(node.object.status?.conditions, 'Ready');
   const isNoticed = ready?.status === 'Unknown';
-  const podsOn = ({ pods }: Application['workloads'][number]) =>
+  const podsOn = ({ pods }: Workload) =>
     pods.filter((pod) => pod.object.spec?.nodeName === node.name && !hasEnded(pod));
   const own = app.workloads.filter((each) => isOwn(each) && each.kind !== 'DaemonSet');
   const stranded = own.filter((each) => podsOn(each).some(isAlive));
   const held = own.filter(
     (each) => each.kind === 'StatefulSet' && podsOn(each).some((pod) => !isAlive(pod)),
   );
-  const count = stranded.flatMap(podsOn).filter(isAlive).length;
+  const waiting = usersWorkloads(app)
+    .filter((each) => stranded.includes(each))
+    .flatMap(podsOn)
+    .filter(isAlive);
+
   const isListed = app.catalog
     .list('Service')
     .filter(isOwn)
     .some((service) => app.endpointsOf(service).some(({ nodeName }) => nodeName === node.name));
-  const isWatched =
-    storesWrites(app.infrastructure) && leadershipOf(app, 'kube-controller-manager') !== 'none';
+  const isWatched = facts.storesWrites && facts.leadership('kube-controller-manager') !== 'none';
   const consequences: Sentence[] = held.map(({ name }) => texts.held({ name }));
   // If only its kubelet is down, a node's pods keep responding.
-  const arePodsGone = outages.some(({ kind, rule }) => kind === 'power' || rule?.to.includes('*'));
+  const arePodsGone = isCutOff || facts.isDown(node.name) || isStranded(app, node);
   if (isListed && arePodsGone)
     consequences.push(isWatched ? texts.listed() : texts.listedForGood());
 
-  const { taints = [] } = node.object.spec ?? {};
-  const waiting = stranded.flatMap(podsOn).filter(isAlive);
-  const settings = waiting.flatMap((pod) => ofWaitOnNode(app, pod, taints));
-  const isUsual = waiting.every(
-    ({ ref, object }) => ofToleration({ ref, object }, taints).length === 0,
-  );
-  const eviction = isUsual ? texts.evicted : texts.evictedLater;
-  const fate = isEvicting(app, node, stranded.flatMap(podsOn)) ? eviction : texts.kept;
-  if (isNoticed) consequences.push(count > 0 ? fate({ count }) : texts.noNewPods());
+  if (isNoticed) consequences.push(describeFate(app, node, waiting));
 
-  const name = shortMachine(node.name);
   const sinceMs = outages[0] && outages[0].sinceMs - app.infrastructure.epochMs;
   return {
     about: node,
-    level: count + held.length > 0 ? 'broken' : 'warning',
-    title: outages[0]?.sentence ?? texts.title({ name }),
-    sentence: (ready?.status === 'True' ? texts.unnoticed : texts.usual)({ name: node.name }),
-    settings,
+    ...describeState(app, node),
+    level: stranded.length + held.length > 0 ? 'broken' : 'warning',
+    settings: waiting.flatMap((pod) => ofWaitOnNode(app, pod, node.object.spec?.taints ?? [])),
     outages,
     consequences,
     affects: [...stranded, ...held].map(({ ref }) => ref),
     explains: app.workloads.filter((each) => podsOn(each).length > 0).map(({ ref }) => ref),
+    explainedPods: app.workloads
+      .flatMap(podsOn)
+      .filter((pod) => !isOwn(pod) || isOnlyStranded(app, pod)),
     commands: isWatched || outages.length === 0 ? [describe(node)] : [],
     why: {
       subject: { name: 'clocks', node: node.name, ...(sinceMs === undefined ? {} : { sinceMs }) },
@@ -119,7 +148,7 @@ function describeLoss(app: Application, node: Entry<Node>, outages: readonly Out
 /** The health line shows one problem's headline, so that headline must list every lost node. */
 function nameAll(findings: readonly Finding[]): Sentence {
   const off = findings.flatMap(({ outages = [] }) =>
-    outages.filter(({ kind }) => kind === 'power'),
+    outages.filter(({ sentence }) => sentence.key === 'outage.power'),
   );
   const [poweredOff] = describeOutages(off);
   if (poweredOff !== undefined && off.length === findings.length) return poweredOff;
@@ -136,12 +165,12 @@ export const nodeLost: Rule = {
     const isAllSilent = earlier.some(({ about }) => about.name === 'kube-apiserver');
     const findings: Finding[] = [];
     for (const node of app.catalog.list('Node')) {
-      const outages = outagesOfNode(app, node.name);
+      const { outages } = factsOf(app).node(node.name);
       const isUnknown =
         findCondition(node.object.status?.conditions, 'Ready')?.status === 'Unknown';
-      if (outages.length === 0 && (!isUnknown || isAllSilent)) continue;
+      if (outages.length === 0 && (!isUnknown || isAllSilent) && !isStranded(app, node)) continue;
 
-      const finding = describeLoss(app, node, outages);
+      const finding = describeLoss(app, node);
       const isTold = outages.length > 0 && outages.every((outage) => told.has(outage));
       const isMaster = app.infrastructure
         .processesOf('kube-apiserver')

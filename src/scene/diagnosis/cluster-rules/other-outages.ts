@@ -1,11 +1,11 @@
 // An outage that no other rule has identified as a cause. The cluster may be more fragile.
 import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { Application } from '../../view/application.ts';
+import { type Application, isOwn } from '../../view/application.ts';
 import { partOfMachine, type Rule } from '../problem.ts';
 import type { Subject } from '../../closeups/close-up.ts';
 import { jobOf } from '../../history/well-known.ts';
-import { readControlPlane } from '../control-plane.ts';
 import type { Outage } from '../../view/infrastructure.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const texts = defineTexts('problem.outage', {
   spare: 'etcd still has quorum with {{left}} of {{all}} members. It can lose {{spare}} more.',
@@ -15,14 +15,15 @@ const texts = defineTexts('problem.outage', {
   clock: 'Certificates and tokens are checked against this clock, so they may be rejected.',
   kubelet:
     'Containers on that node keep running, but they aren’t restarted, and no new pods start there.',
+  boot: 'Its kubelet starts in a few seconds.',
   usual: 'It’s unavailable until it’s restored.',
 });
 
 function explain(app: Application, outage: Outage): { sentence: Sentence; subject?: Subject } {
-  const { etcd } = readControlPlane(app.infrastructure);
+  const { etcd } = factsOf(app);
   if (etcd.outages.includes(outage)) {
     const [left, all] = [etcd.together.length, etcd.size];
-    const spare = left - Math.floor(all / 2) - 1;
+    const spare = left - etcd.needed;
     const sentence = spare > 0 ? texts.spare({ left, all, spare }) : texts.last({ left, all });
     return { sentence, subject: { name: 'election' } };
   }
@@ -31,6 +32,7 @@ function explain(app: Application, outage: Outage): { sentence: Sentence; subjec
   if (program === 'kube-scheduler' || program === 'kube-controller-manager')
     return { sentence: texts.usual(), subject: { name: 'lease', program } };
   if (program === 'kubelet') return { sentence: texts.kubelet() };
+  if (kind === 'boot') return { sentence: texts.boot() };
   if (kind === 'clock') return { sentence: texts.clock() };
   if (rule !== undefined) return { sentence: texts.wire() };
 
@@ -60,6 +62,10 @@ export const otherOutages: Rule = {
         title: outage.sentence,
         sentence,
         outages: [outage],
+        affects: app.workloads
+          .filter(({ pods }) => pods.some(({ id }) => id === outage.pod))
+          .filter(isOwn)
+          .map(({ ref }) => ref),
         commands: [],
         why: subject && { subject },
       };

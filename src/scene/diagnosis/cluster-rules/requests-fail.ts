@@ -68,6 +68,7 @@ export const requestsFail: Rule = {
         about: service ?? partOfCluster('visitors'),
         title: texts.title({ target: service?.name ?? target }),
         facts: describeLost(stops),
+        failsAlong: sentence.key === texts.usual().key ? path : undefined,
         step: stops[0]?.stop?.nameServer ? { name: 'lookup', of: [...(path ?? [])] } : undefined,
         sentence,
         settings: stops.flatMap((each) => settingsAt(app, each)),

@@ -12,7 +12,7 @@ import type { MachineRecord, ProcessRecord, SceneRecord } from '../../history/re
 import { newProcess } from '../../history/reducers/kernel.ts';
 import { say } from '../../story/testing/words.ts';
 import { diagnose } from '../diagnose.ts';
-import { faultsIn } from '../../history/testing/literal-faults.ts';
+import { faultsIn, withPods } from '../../history/testing/literal-faults.ts';
 import { Infrastructure } from '../../view/infrastructure.ts';
 import type { Problem } from '../problem.ts';
 
@@ -343,7 +343,7 @@ export class LiteralCluster {
       sinceMs: elapsedMs,
       untilMs: elapsedMs + 300_000,
     } as const;
-    this.records.set(subject, { table: 'wait', id: subject, machine: '', process: '', ...timer });
+    this.records.set(subject, { table: 'wait', id: subject, machine: 'm1', process: '', ...timer });
     return this;
   }
 
@@ -393,7 +393,13 @@ export class LiteralCluster {
       catalog,
       observed,
       nowMs,
-      new Infrastructure([...this.records.values()], faults, findChange, epochMs),
+      new Infrastructure(
+        withPods([...this.records.values()], catalog),
+        faults,
+        findChange,
+        epochMs,
+        elapsedMs,
+      ),
     );
   }
 
@@ -479,7 +485,12 @@ function describeProblem(problem: Problem): string {
     at: problem.places.map(({ object, field }) => placeOf(object, field)).join(' against '),
     affects: problem.affects.join(' '),
     run: problem.commands.join('; '),
-    'close-up': why && Object.values(why.subject).join(' ') + secondsAgo,
+    'close-up':
+      why &&
+      Object.values(why.subject)
+        .flatMap((each) => (typeof each === 'object' ? Object.values(each) : each))
+        .join(' ')
+        .trim() + secondsAgo,
     install: problem.install,
     repair: problem.repair
       ?.map((edit) =>

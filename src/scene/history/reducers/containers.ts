@@ -29,6 +29,8 @@ export function decideActual(
 }
 
 export class ContainerReducer {
+  /** Called when a pod's `actual` changes without a write to etcd. */
+  onChange: (pod: PodRecord) => void = () => undefined;
   /** Each pod's containers by name. The key is its uid in the runtime: for a static pod, its hash. */
   private readonly pods = new Map<string, Map<string, ContainerState>>();
   /** The containers that have a process, by `machine:pid`. */
@@ -107,6 +109,9 @@ export class ContainerReducer {
 
     // The record's provenance stays with the writes to the stored pod.
     const next = this.withActual(context, record);
-    if (next.actual !== record.actual) context.store.put(next, context.nowMs, 0);
+    if (next.actual === record.actual) return;
+
+    context.store.put(next, context.nowMs, 0);
+    this.onChange(next);
   }
 }

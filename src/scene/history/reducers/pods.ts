@@ -117,9 +117,9 @@ export function podRecord(pod: Pod, uid: string, epochMs: number): PodRecord {
   const meta: Partial<ObjectMeta> = pod.metadata ?? {};
   const status = statusTextOf(pod);
   const isStatic = meta.annotations?.['kubernetes.io/config.mirror'] !== undefined;
-  const isPreempted =
+  const isDeletedFor = (wanted: string) =>
     meta.deletionTimestamp !== undefined &&
-    pod.status?.conditions?.some(({ reason }) => reason === 'PreemptionByScheduler');
+    pod.status?.conditions?.some(({ reason }) => reason === wanted);
   const isInteractive = pod.spec?.containers?.some(({ stdin }) => stdin);
 
   return {
@@ -139,7 +139,8 @@ export function podRecord(pod: Pod, uid: string, epochMs: number): PodRecord {
     labels: meta.labels ?? noLabels,
     isStatic,
     ...definedFields({
-      isPreempted: isPreempted || undefined,
+      isPreempted: isDeletedFor('PreemptionByScheduler') || undefined,
+      isEvicted: isDeletedFor('DeletionByTaintManager') || undefined,
       isInteractive: isInteractive || undefined,
     }),
     createdMs: (parseTime(meta.creationTimestamp) ?? epochMs) - epochMs,

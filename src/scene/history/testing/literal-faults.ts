@@ -1,7 +1,9 @@
-// The record of faults that a run with these records would have.
+// The faults and the pods that a run with these records would have.
 import type { FaultTarget } from '#actions/action-kind.ts';
 import { FaultLog } from '../fault-log.ts';
-import type { SceneRecord } from '../records.ts';
+import type { SceneRecord, PodRecord } from '../records.ts';
+import { podRecord } from '../reducers/pods.ts';
+import type { Catalog } from '../../view/catalog.ts';
 
 function targetOf(record: SceneRecord): FaultTarget | undefined {
   switch (record.table) {
@@ -34,4 +36,17 @@ export function faultsIn(
   }
 
   return log;
+}
+
+/** Adds a record for each stored pod that is down, because its machine is off or its process frozen. */
+export function withPods(records: readonly SceneRecord[], catalog: Catalog): SceneRecord[] {
+  const stops = (each: SceneRecord, { id, node }: PodRecord) =>
+    (each.table === 'machine' && each.name === node && !each.on) ||
+    (each.table === 'process' && each.pod === id && each.state !== 'running');
+  const down = catalog
+    .list('Pod')
+    .map(({ object, uid }) => podRecord(object, uid, 0))
+    .filter((pod) => pod.mark !== 'done' && records.some((each) => stops(each, pod)));
+
+  return [...records, ...down.map((pod) => ({ ...pod, actual: 'down' as const }))];
 }

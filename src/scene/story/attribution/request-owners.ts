@@ -9,7 +9,7 @@ import type { KernelEvent, Place } from '#kernel/world.ts';
 import { noHealthyNode } from '#programs/outside/traffic/events.ts';
 import type { WorkloadEvent } from '#programs/workloads/events.ts';
 import { routerOf, type FailedCall } from '../../causes/failed-requests.ts';
-import { affectsLink } from '../../history/etcd-group.ts';
+import { affectsLink, cutOffBy } from '../../history/network-rules.ts';
 import { isProcessFault, type FaultLog, type LoggedFault } from '../../history/fault-log.ts';
 import { isSystemNamespace } from '../../view/application.ts';
 import { refOf, type Ref } from '../../view/catalog.ts';
@@ -51,6 +51,8 @@ interface Endpoints {
   isEmpty: boolean;
   reducedBy?: TimedInput | undefined;
   raisedBy?: TimedInput | undefined;
+  /** The workload whose pod was the last to leave. */
+  workload?: Ref | undefined;
 }
 
 interface Overload {
@@ -264,7 +266,7 @@ export class RequestOwners {
       case 'dropped':
         return this.ownerOfDrop(call, call.failure.policies, sentMs);
       case 'no-endpoints':
-        return endpoints?.reducedBy;
+        return endpoints && this.ownerOfEmpty(endpoints);
       case 'no-local-endpoints':
         return latestOf(endpoints?.reducedBy, this.settingsOf(call, sentMs));
       case 'source-range':
@@ -280,6 +282,32 @@ export class RequestOwners {
       call.failure.kind === 'http' ? undefined : this.stopOf(backend, sentMs, call.address.host);
     if (stop !== undefined) return startOf(this.staleProxyOf(call, sentMs)) ?? stop;
     return this.overloadOf(backend, serviceOf(call), request) ?? this.ownerAtPod(backend, request);
+  }
+
+  /** An input that was reverted stops paying once a fault keeps the new pod from starting. */
+  private ownerOfEmpty(endpoints: Endpoints): TimedInput | undefined {
+    const { reducedBy, workload } = endpoints;
+    const { active } = this.sources.faults;
+    const isReverted =
+      (this.sources.writers.of(workload, 'spec')?.atMs ?? 0) > (reducedBy?.atMs ?? Infinity);
+    if (
+      !isReverted ||
+      active.length === 0 ||
+      active.some(({ input }) => input === reducedBy?.input)
+    )
+      return reducedBy;
+
+    const { pod } =
+      [...this.byUid.values()].findLast((each) => each.workload === workload && !each.stoppedBy) ??
+      {};
+    const node = pod?.status?.phase === 'Pending' ? (pod.spec.nodeName ?? '') : '';
+    const fault = active.find(({ kind, machine, name = '', rule }) =>
+      rule
+        ? cutOffBy(rule, [...this.nodeNames.values()]).includes(node)
+        : machine === node && (kind === 'power' || /^(kubelet|containerd)$/.test(name)),
+    );
+
+    return (endpoints.reducedBy = startOf(fault) ?? reducedBy);
   }
 
   /** No rule led the call to a pod. */
@@ -674,6 +702,7 @@ export class RequestOwners {
     const backend = this.byUid.get((lost ?? listed[0])?.targetRef?.uid ?? '');
     const cause =
       backend === undefined ? timedInput : this.whyUnlisted(backend, service, timedInput);
+    endpoints.workload = backend?.workload;
     endpoints.reducedBy = cause && { input: cause.input, atMs: timedInput.atMs };
   }
 

@@ -1,9 +1,10 @@
 // Which fault can have kept someone from being heard during an interval, and which repair ended that.
 import type { EventId } from '#kernel/host.ts';
-import { affectsLink, etcdAfter, machinesOf } from '../../history/etcd-group.ts';
+import { affectsLink, machinesOf } from '../../history/network-rules.ts';
 import { isProcessFault, type FaultLog, type LoggedFault } from '../../history/fault-log.ts';
 import type { SceneStore } from '../../history/scene-store.ts';
 import { latestOf, type TimedInput } from './writers.ts';
+import { readEtcd } from '../../facts/etcd.ts';
 
 /** Whoever a timer waits for. */
 export interface Party {
@@ -108,7 +109,7 @@ export class Suspects {
       this.faults.active.find(
         ({ kind, machine }) => kind === 'full-disk' && this.faults.stopperOf(machine, 'etcd'),
       )?.machine ?? '';
-    const { members, together, needed } = etcdAfter(this.store.records(), { machine: crashing });
+    const { members, together, needed } = readEtcd(this.store.records(), crashing);
     const isLost = members.length > 0 && together.length < needed;
     // Before the first fault, all members were together.
     const before = this.together.length > 0 ? this.together : members;

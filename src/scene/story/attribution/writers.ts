@@ -57,6 +57,22 @@ const entriesOf = (configuration: ApiObject | undefined): Readonly<Record<string
 const isCommand = ({ actor, data }: Effect<'write'>): boolean =>
   actor === 'user' && data.object.kind !== 'Node' && !keepsDesiredState(data);
 
+/** The fields that differ, each as a path that ends in a slash. A list counts as one field. */
+function changedFields(before: unknown, after: unknown, path = '/'): readonly string[] {
+  const isMap = (value: unknown): value is Record<string, unknown> =>
+    typeof value === 'object' && value !== null && !Array.isArray(value);
+  if (sameJson(before, after) || path === '/metadata/') return [];
+  if (!isMap(before) || !isMap(after) || path === '/spec/template/') return [path];
+
+  return Object.keys({ ...before, ...after }).flatMap((key) =>
+    changedFields(before[key], after[key], `${path}${key}/`),
+  );
+}
+
+/** Creating or deleting an object changes all of it. */
+const fieldsOf = ({ data }: Effect<'write'>): readonly string[] =>
+  data.action === 'update' ? changedFields(data.before, data.object) : ['/'];
+
 const workloadControllers =
   /^((deployment|replicaset|statefulset|daemon-set|replication)-controller|generic-garbage-collector)$/;
 
@@ -70,6 +86,8 @@ export class Writers {
   private readonly unfinished = new Map<Ref, EventId>();
   /** The latest write of each key of a ConfigMap or a Secret. A removed key stays. */
   private readonly keys = new Map<Ref, Map<string, TimedInput>>();
+  /** The command that last changed each of an object's `changedFields`. */
+  private readonly fields = new Map<Ref, Map<string, EventId>>();
   /** The autoscaler of each workload. */
   private readonly autoscalers = new Map<Ref, Ref>();
 
@@ -125,8 +143,16 @@ export class Writers {
     return isProgress ? this.waitingFor(object) : undefined;
   }
 
-  /** The earlier command whose change this write overrides. Call it before `note`. */
-  overriddenBy(write: Effect<'write'>): EventId | undefined {
+  /** The earlier commands that changed one of the same fields as this write. Call it before `note`. */
+  overriddenBy(write: Effect<'write'>): readonly EventId[] {
+    const changed = isCommand(write) ? fieldsOf(write) : [];
+    return [...(this.fields.get(write.object ?? '') ?? [])]
+      .filter(([field]) => changed.some((each) => each.startsWith(field) || field.startsWith(each)))
+      .map(([, input]) => input);
+  }
+
+  /** The earlier command that changed the same object as this write. Call it before `note`. */
+  precedingCommand(write: Effect<'write'>): EventId | undefined {
     return isCommand(write) ? this.of(write.object, 'command')?.input : undefined;
   }
 
@@ -153,8 +179,11 @@ export class Writers {
     if (actor !== 'user' && (workload !== ref || actor === 'node-controller')) return;
 
     const timedInputs = this.objects.get(ref) ?? remember(this.objects, ref, {});
-    if (isCommand(write)) timedInputs.command = { input, atMs };
-    else if (actor === 'user') timedInputs.metadata = { input, atMs };
+    if (isCommand(write)) {
+      const fields = this.fields.get(ref) ?? remember(this.fields, ref, new Map<string, EventId>());
+      for (const field of fieldsOf(write)) fields.set(field, input);
+      timedInputs.command = { input, atMs };
+    } else if (actor === 'user') timedInputs.metadata = { input, atMs };
 
     for (const [field, path] of Object.entries(paths))
       if (isGone || !sameJson(valueAt(before, path), valueAt(object, path)))

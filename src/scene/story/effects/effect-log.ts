@@ -72,7 +72,7 @@ const limits = {
 const bookkeeping = ['endpoints', 'ipaddresses', 'ranges', 'controllerrevisions', 'csinodes'];
 
 /** A later input can break these, even if no input created them. */
-const routingResources = /^(pods|endpointslices)$/;
+const routingResources = /^(pods|services|endpointslices)$/;
 
 function withRank(effect: Effect, { rankOf, isBackgroundDemo }: Ranking): Effect {
   const { data, object = '', workload = object } = effect;
@@ -675,8 +675,7 @@ export class EffectLog {
     if (effect.actor === 'kube-controller-manager' && resource === 'serviceaccounts') return;
     requests?.store(effect);
 
-    const overridden = this.writers.overriddenBy(effect);
-    if (overridden !== undefined && overridden < root) this.endStory(overridden, effect.atMs);
+    this.endEarlierStories(root, effect);
 
     const owner = this.attribute(
       root,
@@ -696,10 +695,16 @@ export class EffectLog {
     if (stopsPod || input.podsChangedMs !== undefined) input.podsChangedMs = atMs;
   }
 
-  /** Once a command is overridden, what happens to its objects is the later command's result. */
-  private endStory(root: EventId, atMs: number): void {
-    const input = this.inputs.get(root);
-    if (input !== undefined && !input.requests.isRunning) input.replacedMs ??= atMs;
+  /** Once a later command has changed an object, what happens to it is that command's result. */
+  private endEarlierStories(root: EventId, write: Effect<'write'>): void {
+    const overridden = this.writers.overriddenBy(write);
+    for (const earlier of [this.writers.precedingCommand(write) ?? 0, ...overridden]) {
+      const input = earlier < root ? this.inputs.get(earlier) : undefined;
+      if (input === undefined || input.requests.isRunning) continue;
+
+      input.replacedMs ??= write.atMs;
+      if (overridden.includes(earlier)) input.overriddenMs ??= write.atMs;
+    }
   }
 
   /** Adds an effect of the cluster's own work, and returns its owner. Evidence comes before the trace. */

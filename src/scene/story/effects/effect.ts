@@ -206,6 +206,8 @@ export interface Recording {
   isIncomplete: boolean;
   /** When a later command first changed or deleted an object that this one wrote. */
   replacedMs?: number;
+  /** When a later command first changed one of the same fields. */
+  overriddenMs?: number;
   /** The time of its latest effect that would reopen its story. */
   reopenedMs?: number;
   /** If it has stopped one of the user's pods: when it last changed any of them. */

@@ -5,8 +5,6 @@ import { isReady } from '#api/core/pod-state.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import { kindAndName } from '../../closeups/match/objects.ts';
-import { readControlPlane } from '../../diagnosis/control-plane.ts';
-import { quorumOf } from '../../history/etcd-group.ts';
 import { shortList, shortMachine } from '../../history/names.ts';
 import { describeOutages } from '../../view/infrastructure.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
@@ -19,6 +17,7 @@ import { apiServerElementId, arrow, elementIdOf } from '../step.ts';
 import { componentElementId, machineElementId, type Arrow, type ElementId } from '../story.ts';
 import { listByRank, usersFirst } from '../../view/subject.ts';
 import { parseRef, type Ref } from '../../view/catalog.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 /** The keys are the values of `Blocker.work`. */
 const undone = defineTexts('explain.blocked', {
@@ -114,21 +113,20 @@ function describeNode({ work, objects, machines }: Blocker, now: Snapshot): Sent
   if (work !== 'stop') return undefined;
 
   const { catalog } = now.application();
-  const live = new Set(
-    now.records('process').flatMap(({ state, pod }) => (state === 'running' ? pod : [])),
+  const running = objects.filter(
+    (ref) => factsOf(now).pod(catalog.find(ref)?.uid ?? '')?.actual === 'running',
   );
-  const running = objects.filter((ref) => live.has(`pod:${catalog.find(ref)?.uid}`));
   return running.length > 0
     ? texts.stillRuns({ names: listByRank(mentionsOf(running, now)) })
     : undefined;
 }
 
 function describeState(blocker: Blocker, now: Snapshot): Sentence | undefined {
-  const { together, size } = readControlPlane(now.application().infrastructure).etcd;
+  const { together, size, needed } = factsOf(now).etcd;
   switch (blocker.state) {
     case 'no-quorum':
       if (size === 1) return blocker.outages.length > 0 ? undefined : texts.onlyMemberDown();
-      return texts.noQuorum({ left: together.length, members: size, needed: quorumOf(size) });
+      return texts.noQuorum({ left: together.length, members: size, needed });
     case 'electing':
       return texts.electing();
     case 'failover':
@@ -149,6 +147,10 @@ export function describeObstacle(blocker: Blocker, now: Snapshot): Sentence {
   const state = describeState(blocker, now);
   return joinSentences([...describeOutages(blocker.outages), ...(state ? [state] : [])], '. ', '.');
 }
+
+/** The work that waits. */
+export const describeUndone = (blocker: Blocker, now: Snapshot): Sentence =>
+  now.ranking.locate(undone[blocker.work](paramsOf(blocker, now)), blocker.objects.map(parseRef));
 
 function viewOf(blocker: Blocker): Pick<Draft, 'closeUp' | 'object'> {
   const {
@@ -173,7 +175,7 @@ const labels = defineTexts('letter.blocked', {
 function arrowsOf({ data, place }: Effect<'blocked'>, now: Snapshot): readonly Arrow[] {
   const { stage, work, outages } = data;
   const [machine = ''] = data.machines;
-  const [server] = readControlPlane(now.application().infrastructure).servers;
+  const [server] = factsOf(now).servers;
   const client = machineElementId(place.machine);
   const stopped = (from: ElementId, to: ElementId, label: string | Sentence) => [
     { ...arrow(from, to, label, true), isLostAtEnd: true },
@@ -191,7 +193,7 @@ function arrowsOf({ data, place }: Effect<'blocked'>, now: Snapshot): readonly A
       if (server === undefined) return [];
 
       const label = work === 'stream' ? labels.request() : 'watch';
-      return stopped(apiServerElementId(server.machine), componentElementId(machine, stage), label);
+      return stopped(apiServerElementId(server), componentElementId(machine, stage), label);
     }
     case 'registry': {
       const pod = now.application().catalog.find(data.objects[0] ?? '')?.object as Pod | undefined;
@@ -206,7 +208,7 @@ function arrowsOf({ data, place }: Effect<'blocked'>, now: Snapshot): readonly A
       if (leader !== undefined) return stoppedOn(leader, 'watch');
 
       // The leader's API server is lost too, so the change gets only as far as a standby.
-      return server && data.state === 'failover' ? stoppedOn(server.machine, labels.standby()) : [];
+      return server && data.state === 'failover' ? stoppedOn(server, labels.standby()) : [];
     }
   }
 }
@@ -239,10 +241,7 @@ export const blocked = defineExplainer({
     if (!isRepeat)
       yield {
         ...step,
-        sentence: now.ranking.locate(
-          undone[data.work](paramsOf(data, now)),
-          data.objects.map(parseRef),
-        ),
+        sentence: describeUndone(data, now),
         about: data.work === 'commit' ? texts.aboutTimeout() : undefined,
         closeUp: pod === undefined ? undefined : 'life',
         ...(pod !== undefined && { object: pod }),

@@ -2,11 +2,11 @@
 import { parseAddress } from '#wire/address.ts';
 import { defineTexts } from '#actions/text.ts';
 import { elected } from '../../closeups/subject.ts';
-import { readControlPlane } from '../../diagnosis/control-plane.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
 import { defineExplainer, type StoryContext } from '../explainer.ts';
 import { shortList, shortMachine } from '../../history/names.ts';
 import { actorElementId, apiServerElementId } from '../step.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const labels = defineTexts('letter', { healthCheck: 'health check' });
 
@@ -86,7 +86,7 @@ function healthText(check: Effect, servers: readonly string[], story: StoryConte
     ...infrastructure.outagesOf(server, 'kube-apiserver'),
     ...infrastructure.cutsBetween(check.place.machine, server),
   ]);
-  const hasQuorum = readControlPlane(infrastructure).etcd.state !== 'no-majority';
+  const hasQuorum = factsOf(infrastructure).etcd.state !== 'no-majority';
 
   return hasQuorum || outages.length > 0 ? texts.down : texts.noQuorum;
 }

@@ -2,14 +2,14 @@
 // and what its repair brings back.
 import type { FaultKind } from '#actions/action-kind.ts';
 import { defineTexts, type Sentence } from '#actions/text.ts';
-import { etcdGroupOf } from '../../closeups/control-plane/members.ts';
-import { isolates, machinesOf } from '../../history/etcd-group.ts';
+import { isolates, machinesOf } from '../../history/network-rules.ts';
 import type { LoggedFault } from '../../history/fault-log.ts';
 import { shortList, shortMachine } from '../../history/names.ts';
 import { refOf } from '../../view/catalog.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
 import { defineExplainer, type Draft } from '../explainer.ts';
 import { componentElementId, machineElementId } from '../story.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const breaks = defineTexts('explain.fault-kinds.breaks', {
   workerLink:
@@ -72,7 +72,7 @@ function slowQuorumOf(now: Snapshot): readonly string[] {
   const slow = now.faults().flatMap(({ kind, machine }) => (kind === 'slow-disk' ? machine : []));
   if (slow.length === 0) return [];
 
-  const { together, needed } = etcdGroupOf(now);
+  const { together, needed } = factsOf(now).etcd;
   const members = together.filter((member) => slow.includes(member));
   return together.length >= needed && together.length - members.length < needed ? members : [];
 }
@@ -114,7 +114,7 @@ function whatBreaks(fault: LoggedFault, now: Snapshot): Say | undefined {
     case 'clock':
       return (recordOf(machine)?.skewMs ?? 0) > yearMs ? breaks.expired : breaks.clock;
     case 'slow-disk': {
-      const { together, needed } = etcdGroupOf(now);
+      const { together, needed } = factsOf(now).etcd;
       if (!together.includes(machine) || together.length < needed) return breaks[kind];
       return slowQuorumOf(now).length > 0 ? breaks.slowQuorum : breaks.slowMember;
     }
@@ -133,6 +133,10 @@ function stepOn(machines: readonly string[], say: Say): Draft {
 }
 
 const placesOf = ({ machine, rule }: LoggedFault) => (rule ? machinesOf(rule) : [machine]);
+
+/** What an active fault breaks. Undefined for a loss of power, a stopped program or a partition. */
+export const describeFault = (fault: LoggedFault, now: Snapshot): Sentence | undefined =>
+  whatBreaks(fault, now)?.({ machines: shortList(placesOf(fault).map(shortMachine)) });
 
 /** The steps that follow the one that names the fault. */
 export function* faultSteps(fault: LoggedFault, now: Snapshot): Iterable<Draft> {

@@ -7,7 +7,7 @@ import { leaseModel } from '../../closeups/control-plane/lease.ts';
 import { isUsersPod, podsOn, outageOf, replicaNodesOf } from '../../closeups/match/nodes.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
 import { elected } from '../../closeups/subject.ts';
-import { firstSideOf, machinesOf } from '../../history/etcd-group.ts';
+import { machinesOf, sidesOf } from '../../history/network-rules.ts';
 import type { TracedEvent } from '../../history/describe-event.ts';
 import { forecastOutside } from '../../diagnosis/impact.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
@@ -16,11 +16,10 @@ import { isComponent } from '../attribution/restarts.ts';
 import { sentenceAbout, justBefore, defineExplainer, lastOf, type Draft } from '../explainer.ts';
 import { shortList, shortMachine } from '../../history/names.ts';
 import { machineElementId, componentElementId } from '../story.ts';
-import { etcdGroupOf } from '../../closeups/control-plane/members.ts';
-import { findBlockedWay } from '../../diagnosis/control-plane.ts';
 import { findEmptyEtcd } from '../../diagnosis/cluster-rules/etcd-started-empty.ts';
 import { siblingGapMs } from '../outline.ts';
 import { faultSteps, repairSteps } from './fault-kinds.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const texts = defineTexts('explain.faults', {
   off: { one: '{{machines}} loses power.', other: '{{machines, and}} lose power.' },
@@ -33,7 +32,7 @@ const texts = defineTexts('explain.faults', {
     one: '{{machines}} is connected again.',
     other: '{{machines, and}} are connected again.',
   },
-  partlyCut: "{{machines, and}} can't reach some other nodes, but can still reach an API server.",
+
   didCut: 'Disrupted the network of {{names, and}}',
   aboutSingle: {
     one: '{{workloads}} has no **replica** on another working node.',
@@ -138,8 +137,8 @@ function aboutFault(
 }
 
 function* quorumSteps(earlier: Snapshot, now: Snapshot): Iterable<Draft> {
-  const { together: had, leader } = etcdGroupOf(earlier);
-  const { together, members, needed } = etcdGroupOf(now);
+  const { together: had, leader } = factsOf(earlier).etcd;
+  const { together, members, needed } = factsOf(now).etcd;
   if (together.length >= had.length) return;
 
   const params = {
@@ -164,38 +163,18 @@ function* quorumSteps(earlier: Snapshot, now: Snapshot): Iterable<Draft> {
   yield { ...step, sentence: text(params), about: texts.aboutQuorum() };
 }
 
-/** A partition may leave a worker on the same side as the load balancer. */
-const isSilent = (now: Snapshot, worker: string): boolean =>
-  outageOf(now, worker) === 'off' ||
-  findBlockedWay(now.application().infrastructure, worker).length > 0;
-
-const isReportingWorker = (now: Snapshot, machine: string): boolean =>
-  now.records('machine').some(({ name, role }) => name === machine && role === 'worker') &&
-  !isSilent(now, machine);
-
-/** A script can cut some machines from a few others, and leave the rest of their links alone. */
-function reachesNoOtherNode(now: Snapshot, side: readonly string[]): boolean {
-  const { infrastructure } = now.application();
-  return now
-    .records('node')
-    .filter(({ machine }) => !side.includes(machine))
-    .every(({ machine }) =>
-      side.every((each) => infrastructure.cutsBetween(each, machine).length > 0),
-    );
-}
-
 function* heartbeatSteps(now: Snapshot, lost: readonly string[]): Iterable<Draft> {
   const workers = now
     .records('machine')
     .filter(({ name, role }) => role === 'worker' && lost.includes(name));
   const ready = workers
     .map(({ name }) => name)
-    .filter((name) => isSilent(now, name))
+    .filter((name) => factsOf(now).node(name).outages.length > 0)
     .filter((name) => isReady(now.get<Node>('Node', '', name)));
   const [node] = ready;
   if (node === undefined) return;
 
-  const { together, needed } = etcdGroupOf(now);
+  const { together, needed } = factsOf(now).etcd;
   if (together.length < needed) return;
 
   yield {
@@ -247,10 +226,7 @@ export const fault = defineExplainer({
     if (what.type === 'machine.on') sentence = texts.on(params);
     if (what.type === 'fault.removed' && changed.length > 0) sentence = texts.reconnected(params);
     if (first.data.undo?.do === 'power' && lost.length > 0) sentence = texts.off(params);
-    if (what.type === 'fault.added' && lost.length > 0) {
-      if (lost.every((each) => isReportingWorker(now, each))) sentence = texts.partlyCut(params);
-      else if (reachesNoOtherNode(now, lost)) sentence = texts.cut(params);
-    }
+    if (what.type === 'fault.added' && lost.length > 0) sentence = texts.cut(params);
 
     const process = processOf(what);
     yield {
@@ -268,7 +244,12 @@ export const fault = defineExplainer({
     if (isRepair && what.type !== 'machine.added') yield* repairSteps(ended, now);
     else if (logged !== undefined) yield* faultSteps(logged, now);
     if (logged?.kind !== 'damaged-data') yield* quorumSteps(earlier, now);
-    yield* heartbeatSteps(now, lost);
+    yield* heartbeatSteps(
+      now,
+      what.type === 'fault.added'
+        ? sidesOf(what.rule)[0].filter((name) => factsOf(earlier).node(name).isReporting)
+        : lost,
+    );
 
     const program = elected.find((name) => name === process);
     const closeUp = program && ({ name: 'lease', program } as const);
@@ -288,7 +269,7 @@ export const fault = defineExplainer({
     const name = shortMachine(place.machine);
     if (what.type === 'machine.on') return { text: texts.didPowerOn, name };
     if (what.type === 'fault.added')
-      return { text: texts.didCut, name: shortList(firstSideOf(what.rule).map(shortMachine)) };
+      return { text: texts.didCut, name: shortList(sidesOf(what.rule)[0].map(shortMachine)) };
     return { text: undo?.do === 'power' ? texts.didPowerOff : () => sentence, name };
   },
 });
@@ -299,9 +280,9 @@ export const quorumBack = defineExplainer({
   beat: 'election',
   matches: ({ data }) => (data.type === 'fault' ? data.isRepair : data.name === 'etcd'),
   *explain(group, story) {
-    const { together: had } = etcdGroupOf(story.at(justBefore(group[0])));
-    const { together, members, needed } = etcdGroupOf(story.at(lastOf(group)));
-    const isNew = etcdGroupOf(story.at(justBefore(story.root))).members.length === 0;
+    const { together: had } = factsOf(story.at(justBefore(group[0]))).etcd;
+    const { together, members, needed } = factsOf(story.at(lastOf(group))).etcd;
+    const isNew = factsOf(story.at(justBefore(story.root))).etcd.members.length === 0;
     if (isNew || had.length >= needed || together.length < needed) return;
 
     const params = { left: together.length, members: members.length };

@@ -8,9 +8,9 @@ import { siblingGapMs } from '../outline.ts';
 
 const texts = defineTexts('explain.node-status', {
   Unknown:
-    'The last heartbeat is over {{seconds}} seconds old, so the node controller marks {{names, and}} NotReady.',
+    'The node controller marks {{names, and}} NotReady, because the heartbeats have stopped.',
   aboutUnknown:
-    "The control plane can't tell a dead node from a disconnected one. The condition is **Unknown**.",
+    "It waits {{seconds}} s from the last heartbeat, not from the failure. The node may be dead or just disconnected, so it's **Unknown**.",
   False: 'The kubelet reports {{names, and}} as NotReady.',
   True: 'The kubelet reports {{names, and}} as Ready.',
   aboutReady: "Only a **Ready** node gets new pods. Pods that run elsewhere don't move to it.",
@@ -78,8 +78,8 @@ export const nodeStatus = defineExplainer({
       -1,
     );
     yield {
-      sentence: texts.Unknown({ names, seconds: (monitor?.data.graceMs ?? 0) / 1000 }),
-      about: texts.aboutUnknown(),
+      sentence: texts.Unknown({ names }),
+      about: texts.aboutUnknown({ seconds: (monitor?.data.graceMs ?? 0) / 1000 }),
       closeUp: {
         name: 'clocks',
         sinceMs: story.root.atMs,

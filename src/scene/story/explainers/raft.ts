@@ -5,7 +5,7 @@ import { justBefore, defineExplainer, type StoryContext } from '../explainer.ts'
 import { shortMachine } from '../../history/names.ts';
 import { actorElementId, arrow } from '../step.ts';
 import { componentElementId } from '../story.ts';
-import { etcdGroupOf } from '../../closeups/control-plane/members.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const texts = defineTexts('explain.raft', {
   preVote: '{{member}} times out waiting for a leader. It asks the others whether it could win.',
@@ -46,7 +46,7 @@ const messages = {
 function phaseOf(effect: Effect<'etcd.role'>, story: StoryContext): keyof typeof terms | undefined {
   const { role, leader } = effect.data;
   const { machine } = effect.place;
-  const { together, needed, members } = etcdGroupOf(story.at(effect));
+  const { together, needed, members } = factsOf(story.at(effect)).etcd;
   if (members.length < 2) return undefined;
   if (role === 'leader') return 'wins';
   if (role === 'candidate') return 'campaigns';
@@ -54,12 +54,12 @@ function phaseOf(effect: Effect<'etcd.role'>, story: StoryContext): keyof typeof
   const hasQuorum = together.length >= needed && together.includes(machine);
   if (role === 'pre-candidate') return hasQuorum ? 'preVote' : 'isolated';
 
-  const earlier = etcdGroupOf(story.at(justBefore(story.root)));
+  const earlier = factsOf(story.at(justBefore(story.root))).etcd;
   if (leader === '') return earlier.leader === machine && !hasQuorum ? 'stepsDown' : undefined;
 
   // A new leader traces its role only after a write to disk, so its voters may hear from it first.
   const isBack = !earlier.together.includes(machine) || story.root.machine === machine;
-  return isBack && etcdGroupOf(story.at(effect)).leader === leader ? 'follows' : undefined;
+  return isBack && factsOf(story.at(effect)).etcd.leader === leader ? 'follows' : undefined;
 }
 
 export const election = defineExplainer({
@@ -72,7 +72,7 @@ export const election = defineExplainer({
     if (phase === undefined) return;
 
     const { machine } = effect.place;
-    const { members, together } = etcdGroupOf(story.at(effect));
+    const { members, together } = factsOf(story.at(effect)).etcd;
     const params = {
       member: shortMachine(machine),
       leader: shortMachine(effect.data.leader),

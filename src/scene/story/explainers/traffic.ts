@@ -5,9 +5,8 @@ import type { Pod, Service } from '#api/generated/core-v1.ts';
 import type { KernelEvent } from '#kernel/world.ts';
 import type { Entry } from '../../view/catalog.ts';
 import { routerOf, type FailedCall } from '../../causes/failed-requests.ts';
-import { affectsLink } from '../../history/etcd-group.ts';
+import { affectsLink } from '../../history/network-rules.ts';
 import { outageOf } from '../../closeups/match/nodes.ts';
-import { findBlockedWay } from '../../diagnosis/control-plane.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
 import type { Call } from '../../closeups/subject.ts';
 import { placeOf } from '../effects/traffic-watch.ts';
@@ -26,6 +25,7 @@ import {
   ofUnevenLoad,
 } from '../../settings/services.ts';
 import { sourceOfPod, type Setting } from '../../settings/setting.ts';
+import { factsOf } from '../../facts/facts.ts';
 
 const texts = defineTexts('explain.traffic', {
   onlyOff:
@@ -171,7 +171,7 @@ function describeRefused(failure: Failure): Draft | undefined {
   const router = routerOf(call) ?? '';
   const obstacles = [
     ...infrastructure.outagesOf(router, 'kube-proxy'),
-    ...findBlockedWay(infrastructure, router),
+    ...factsOf(infrastructure).obstaclesToApi(router),
   ];
 
   if (hasStopped && router !== '' && obstacles.length > 0) {

@@ -93,7 +93,8 @@ const EntryRow = memo(function EntryRow({
 }: RowProps) {
   const page = usePage();
   const say = useSay();
-  const { root, atMs, result, steps } = entry;
+  const { root, atMs, steps } = entry;
+  const result = useActivity(({ outcome }) => outcome.results?.[root]) ?? entry.result;
   const isGone = useRun(({ oldestMs }) => atMs < oldestMs);
   // Its steps can only come once time passes, which stepping does too.
   const awaitsPlay = useRun(

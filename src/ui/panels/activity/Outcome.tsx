@@ -9,6 +9,7 @@ import { Links, startsVisitors } from './Links.tsx';
 import { texts } from './texts.ts';
 import { longestRequestMs } from '#scene/history/request-counts.ts';
 import css from './activity.module.css';
+import { WorkloadOutcomes } from './WorkloadOutcomes.tsx';
 
 interface OutcomeProps {
   readonly entry: Entry;
@@ -26,29 +27,31 @@ function placeholderOf(entry: Entry, awaitsPlay: boolean) {
 
 export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
   const say = useSay();
-  const told = useActivity(({ outcome }) =>
-    outcome.root === entry.root ? outcome.sentence : undefined,
-  );
+  const told = useActivity(({ outcome }) => (outcome.root === entry.root ? outcome : undefined));
   const isPast = useRun((run) => run.past);
   // A cost counts up to the present. It waits until slow motion has shown its first request's result.
   const isCostAhead = useRun(
     ({ sceneMs }) =>
       isAheadOfMap && entry.costs?.every(({ fromMs }) => sceneMs < fromMs + longestRequestMs),
   );
-  const sentence = told ?? placeholderOf(entry, awaitsPlay);
+  const { workloads = [] } = told ?? {};
+  const sentence = told?.sentence ?? placeholderOf(entry, awaitsPlay);
   const isFinal = entry.end !== undefined && !isAheadOfMap && !isPast;
 
   return (
     <>
       {sentence && (
-        <p
+        <div
           className={css.outcome}
           data-outcome
           data-conclusion={isFinal || undefined}
           data-is-fault={entry.isFault}
         >
-          <Marked text={say(sentence)} />
-        </p>
+          {workloads.length > 0 && <WorkloadOutcomes rows={workloads} />}
+          <p>
+            <Marked text={say(sentence)} />
+          </p>
+        </div>
       )}
       {!isPast && (
         <div className={css.next}>

@@ -1,6 +1,6 @@
 // Computes etcd's quorum state: which members can reach each other, and how many more can fail.
 import type { FaultRecord, ProcessRecord } from '#scene/history/records.ts';
-import { etcdAfter, quorumOf } from '#scene/history/etcd-group.ts';
+import { quorumOf, readEtcd } from '#scene/facts/etcd.ts';
 
 interface MemberState {
   readonly machine: string;
@@ -37,7 +37,7 @@ export function rankQuorum(
     .sort((a, b) => (a.machine < b.machine ? -1 : 1));
   const alive = (process: ProcessRecord): boolean =>
     process.state === 'running' && isOn(process.machine);
-  const { together } = etcdAfter([...etcds.filter(alive), ...faults], {});
+  const { together } = readEtcd([...etcds.filter(alive), ...faults]);
   // A partitioned old leader may still claim leadership. The higher term wins.
   const leading = etcds
     .filter((process) => together.includes(process.machine) && process.raft?.role === 'leader')

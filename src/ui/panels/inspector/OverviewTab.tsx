@@ -12,13 +12,18 @@ import { refOf } from '#scene/view/catalog.ts';
 import { say } from '../../i18n/say.ts';
 import { useWords } from '../../pictures/diagram/boxes.tsx';
 import { DiagramView } from '../../pictures/diagram/DiagramView.tsx';
-import { isControlPlanePart, processLook, sideOf } from '../../pictures/map/machines/looks.ts';
+import { isControlPlanePart, processLook } from '../../pictures/map/machines/looks.ts';
 import { LiveCloseUp } from '../../pictures/PageCloseUp.tsx';
 import { ProblemNote } from '../../pictures/problems/ProblemNote.tsx';
 import { VisitorsLane } from '../../pictures/timeline/VisitorsLane.tsx';
 import { parseElementId } from '../../store/frame/view-store.ts';
 import type { Page } from '../../store/page.ts';
-import { hasStandIn, rankScene, type SceneState } from '../../store/picture/scene-store.ts';
+import {
+  hasStandIn,
+  rankScene,
+  type SceneState,
+  machineFacts,
+} from '../../store/picture/scene-store.ts';
 import { useShownProblems } from '../../store/picture/shown-problems.ts';
 import { useApps, usePage, useScene } from '../../store/use-page.ts';
 import { VisitorsControl } from '../browser/VisitorsControl.tsx';
@@ -66,7 +71,7 @@ function stateFacts(scene: SceneState, id: string): readonly Fact[] {
     .find((each) => scene.processes.get(each)?.state === 'frozen');
   if (table === 'machine' && server !== undefined) return stateFacts(scene, server);
 
-  const isCutOff = sideOf(scene.faults.values(), machine) === 'small';
+  const isCutOff = machineFacts(scene).node(machine).isCutOff;
   if (table !== 'machine' || (on && !isCutOff)) return [];
 
   return [

@@ -21,7 +21,7 @@ import { compareEnding } from '#scripted/ending.ts';
 import { parseScript } from '#scripted/parse-script.ts';
 import { tidyInputs } from './tidy-inputs.ts';
 import { limits, type Footage, type Script } from '#scripted/script.ts';
-import { revisionOf, workloadsIn } from '#scene/map/situations.ts';
+import { revisionOf, workloadsIn } from '#scripted/situations.ts';
 import { isSystem } from '../../store/picture/system-pods.ts';
 
 /** By default, a draft shows at most this many of the latest entries. */

@@ -6,7 +6,7 @@ import { subjectOf, useWait } from '../../pictures/map/motion/Countdown.tsx';
 import { rankScene, type SceneState } from '../../store/picture/scene-store.ts';
 
 const texts = defineTexts('wait', {
-  boot: '{{name}} is rebooting, and will come back by itself.',
+  boot: '{{name}} is booting, and will come back by itself.',
   election: '{{name}} will start an election, unless it hears from a leader.',
   lease: 'A standby can take over the {{name}} Lease, unless it is renewed.',
   'node-heartbeat': '{{name}} will be marked NotReady, unless a heartbeat arrives.',

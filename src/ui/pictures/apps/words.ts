@@ -54,9 +54,9 @@ export function healthWords(
   // A workload may be short of pods for a long time, so show the state of a pod that isn't ready.
   const behind = sets
     .flatMap(({ pods }) => pods)
-    .find(({ mark }) => mark !== 'ready' && mark !== 'terminating');
+    .find(({ mark, actual }) => (mark !== 'ready' || actual === 'down') && mark !== 'terminating');
   const word = behind === undefined ? say(appsLabels.noPods()) : podWord(say, behind);
-  if (ready > 0)
+  if (ready > 0 || (behind === undefined && sets.some(({ pods }) => pods.length > 0)))
     return behind === undefined
       ? [count, `${ready}/${wanted}`]
       : [`${word} · ${count}`, count, `${ready}/${wanted}`];
@@ -64,7 +64,8 @@ export function healthWords(
 }
 
 /** Where a pod runs, or why it isn't ready. */
-export function podWord(say: Say, { mark, node, status, restarts }: PodMark): string {
+export function podWord(say: Say, { mark, actual, node, status, restarts }: PodMark): string {
+  if (actual === 'down') return say(appsLabels['pod.down']());
   if (mark === 'ready')
     return node.length > 20
       ? shortMachine(node)

@@ -6,7 +6,6 @@ import { useShallow } from 'zustand/shallow';
 import type { Sentence } from '#actions/text.ts';
 import { nowYou } from '#lesson/lesson.ts';
 import { elected } from '#scene/closeups/subject.ts';
-import { quorumOf } from '#scene/history/etcd-group.ts';
 import { shortMachine } from '#scene/history/names.ts';
 import type { WaitRecord } from '#scene/history/records.ts';
 import { cloudBalancer } from '#scene/history/well-known.ts';
@@ -14,7 +13,7 @@ import { controlPlaneId, namespaceId } from '#scene/map/focus.ts';
 import { parseAddress } from '#wire/address.ts';
 import { Part } from '../../design/Part.tsx';
 import { useSay } from '../../i18n/say.ts';
-import type { SceneState } from '../../store/picture/scene-store.ts';
+import { type SceneState, machineFacts } from '../../store/picture/scene-store.ts';
 import { addWorker } from '../../store/commands/actions.ts';
 import { isSystem } from '../../store/picture/system-pods.ts';
 import { useLesson, usePage, useScene } from '../../store/use-page.ts';
@@ -22,7 +21,7 @@ import type { MapContent } from './content/content.ts';
 import { Countdown, subjectOf, useWait } from './motion/Countdown.tsx';
 import { bottom, pathOf, rounded, styleOf, type Rect } from './layout/geometry.ts';
 import { chipProcess } from './machines/looks.ts';
-import { etcdFactsAt, etcdMembersOf } from './machines/machine-look.ts';
+import { etcdFactsAt } from './machines/machine-look.ts';
 import { useElementLight, useLayout } from './map-context.ts';
 import { gutterOf } from './layout/node-layout.ts';
 import type { Heading } from './layout/plan.ts';
@@ -51,20 +50,15 @@ const mastersOf = ({ machines }: SceneState) =>
   [...machines.values()].filter(({ role }) => role === 'master');
 
 function etcdNote(scene: SceneState, { isQuiz }: NoteContext): Note | undefined {
-  const members = etcdMembersOf(scene);
-  const running = members.filter(({ runs }) => runs);
-  const connected = running.filter(({ name }) => !etcdFactsAt(scene, name).lacksMajority);
-  if (members.length === 0) return undefined;
-
-  const all = members.length;
-  if (connected.length === 0) return [notes.noQuorum({ up: running.length, all }), true];
-
-  const counts = { up: connected.length, all };
-  if (members.length === 1) return [notes.member(), false];
-  if (running.every(({ raft }) => raft?.role !== 'leader')) return [notes.noLeader(counts), true];
+  const { state, size: all, together, needed } = machineFacts(scene).etcd;
+  const counts = { up: together.length, all };
+  if (state === 'absent') return undefined;
+  if (state === 'no-majority') return [notes.noQuorum(counts), true];
+  if (all === 1) return [notes.member(), false];
+  if (state === 'electing') return [notes.noLeader(counts), true];
   // The size of the quorum may be what a lesson is asking for.
   if (isQuiz) return [notes.serving(counts), false];
-  return [notes.quorum({ ...counts, quorum: quorumOf(members.length) }), false];
+  return [notes.quorum({ ...counts, quorum: needed }), false];
 }
 
 function apiNote(scene: SceneState): Note | undefined {
@@ -87,12 +81,12 @@ function loopsNote(scene: SceneState, { isFolded }: NoteContext): Note | undefin
       (program) => chipProcess(scene.processesByMachine.get(name), program) ?? [],
     ),
   );
-  const active = loops.filter(({ lease, state }) => lease !== '' && state === 'running');
+  const holders = loops.filter(({ lease, state }) => lease !== '' && state === 'running');
+  const active = holders.filter(({ machine }) => machineFacts(scene).hasQuorumAt(machine));
   const machines = [...new Set(active.map(({ machine }) => shortMachine(machine)))].join(', ');
   if (loops.length === 0) return undefined;
-  if (active.length === 0) return [isFolded ? notes.noLoopActive() : notes.noneActive(), true];
-  if (active.every(({ machine }) => etcdFactsAt(scene, machine).lacksMajority))
-    return [notes.cannotWrite(), true];
+  if (holders.length === 0) return [isFolded ? notes.noLoopActive() : notes.noneActive(), true];
+  if (active.length === 0) return [notes.cannotWrite(), true];
   // The scheduler and the controller manager each need an active instance.
   if (active.length === 1 && loops.length > 1)
     return [isFolded ? notes.oneLoopActive() : notes.oneActive(), true];

@@ -23,6 +23,7 @@ import { Store } from '../store.ts';
 import { isSystem } from './system-pods.ts';
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import { rankRecords } from '#scene/view/subject.ts';
+import { factsOfRecords } from '#scene/facts/facts.ts';
 
 export interface SceneState {
   readonly machines: ReadonlyMap<string, MachineRecord>;
@@ -103,6 +104,20 @@ export function recordOf({ machines, processes, pods, wires, objects }: SceneSta
 /** What the user cares about in the drawn scene. It's a new object for each frame, so select from it. */
 export const rankScene = memoizeByIdentity(({ objects, pods, traffic }: SceneState) =>
   rankRecords([...objects.values(), ...pods.values(), ...traffic.values()]),
+);
+
+/**
+ * The facts about the drawn machines and the control plane. They're read in every frame, so they
+ * leave out the pods and the workers' processes, of which there may be thousands.
+ */
+export const machineFacts = memoizeByIdentity(
+  ({ machines, faults, processesByMachine }: SceneState) => {
+    const all = [...machines.values()];
+    const processes = all.flatMap(({ name, role }) =>
+      role === 'worker' ? [] : (processesByMachine.get(name) ?? []),
+    );
+    return factsOfRecords([...all, ...processes, ...faults.values()]);
+  },
 );
 
 /** Whether the id is that of a dot, or of a pod or an object that doesn't exist now. */

@@ -164,6 +164,7 @@ function describeMissing(app: Application, entry: Entry, reference: Reference): 
     title: texts.title(named),
     sentence,
     cause: target,
+    blocksScheduling: !['ConfigMap', 'Secret', 'Service'].includes(kind),
     step: field.includes('imagePullSecrets')
       ? { name: 'pull', of: usersOf(app, entry) }
       : undefined,

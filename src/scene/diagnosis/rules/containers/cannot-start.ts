@@ -57,6 +57,7 @@ export const cannotStart: Rule = {
       const mode = findModeField(failed, message);
       const common = {
         about: workload,
+        pod,
         commands: [describe(pod)],
         why: closeUpOfPod('start', pod),
       };

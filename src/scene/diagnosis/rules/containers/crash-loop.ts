@@ -78,6 +78,7 @@ export const crashLoop: Rule = {
         cause = { sentence: texts.hook(params), field: [...field, 'lifecycle', 'postStart'] };
       yield {
         about: workload,
+        pod,
         field: [...field, container.command === undefined ? 'image' : 'command'],
         title:
           hasFailed && code !== 0

@@ -41,6 +41,7 @@ export const initWaits: Rule = {
       const script = [container.command, container.args].flat().join(' ');
       yield {
         about: workload,
+        pod,
         title: texts.title({ name: workload.name }),
         facts,
         sentence: sentence ?? texts.usual({ name: workload.name, container: container.name }),

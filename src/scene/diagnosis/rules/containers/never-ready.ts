@@ -60,6 +60,7 @@ export const neverReady: Rule = {
         wait.waitsFor.length > 0 && { ...wait, sentence: wait.sentence };
       yield {
         about: workload,
+        pod,
         field: [...field, 'readinessProbe'],
         title: texts.title({ name: workload.name }),
         sentence: { ...texts, ...probeTexts }[failure.reason](failure.params),

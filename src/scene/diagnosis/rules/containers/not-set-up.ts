@@ -1,7 +1,7 @@
 // The kubelet cannot mount a pod's volumes or set up its network.
 import { defineTexts } from '#actions/text.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { closeUpOfPod, describe, livePods, type Rule } from '../../problem.ts';
+import { closeUpOfPod, describe, livePods, type Rule, reportedFirst } from '../../problem.ts';
 
 const texts = defineTexts('problem.not-set-up', {
   title: 'Pod setup is failing for {{name}}',
@@ -15,7 +15,7 @@ export const notSetUp: Rule = {
   isSymptom: true,
   *find(app) {
     for (const workload of app.workloads) {
-      const pod = livePods(workload).find(
+      const pod = reportedFirst(app, livePods(workload)).find(
         ({ object }) =>
           findCondition(object.status?.conditions, 'PodReadyToStartContainers')?.status === 'False',
       );
@@ -34,6 +34,7 @@ export const notSetUp: Rule = {
       const field = [...workload.template, 'spec', 'volumes'];
       yield {
         about: workload,
+        pod,
         title: texts.title({ name: workload.name }),
         sentence: texts.usual({ name: workload.name, message: warning.message }),
         field: warning.reason.endsWith('SandBox') ? undefined : field,

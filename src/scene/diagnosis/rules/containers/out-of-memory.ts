@@ -46,6 +46,7 @@ export const outOfMemory: Rule = {
       const limited = bytes > wholeValue(limit) ? texts.used : texts.usual;
       yield {
         about: workload,
+        pod,
         field: limitField,
         repair: limit === undefined ? undefined : setField(workload, limitField, enough),
         why: closeUpOfPod('life', pod, recentEnd(app, status)?.finishedAt),

@@ -4,7 +4,7 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { Container, ContainerStatus, Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import type { Application, Workload } from '../../../view/application.ts';
-import { type Entry } from '../../../view/catalog.ts';
+import type { Entry } from '../../../view/catalog.ts';
 import { containersWhere, describe, recentEnd, type Rule } from '../../problem.ts';
 import { autoscalersOf, ofAutoscaling } from '../../../settings/autoscaling.ts';
 import { ofFailedProbe, ofFatalProbe, ofLimit } from '../../../settings/containers.ts';
@@ -77,6 +77,7 @@ export const overloaded: Rule = {
       const wasKilled = wasKilledWhileBusy(app, status, pod);
       yield {
         about: workload,
+        pod,
         field: [...field, 'resources', 'limits', 'cpu'],
         title: texts.title({ name: workload.name }),
         sentence: canScale ? joinSentences([usual, texts.advice()]) : usual,

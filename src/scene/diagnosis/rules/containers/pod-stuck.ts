@@ -4,7 +4,7 @@ import { defineTexts } from '#actions/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition, isConditionTrue } from '#api/meta/conditions.ts';
 import { isOwn, isReady, type Application } from '../../../view/application.ts';
-import { describe, livePods, type Rule } from '../../problem.ts';
+import { describe, livePods, type Rule, isOfCluster, type Finding } from '../../problem.ts';
 import { concerns, hasClusterFault } from '../../routes.ts';
 
 const texts = defineTexts('problem.pod-stuck', {
@@ -64,21 +64,22 @@ export const podStuck: Rule = {
   lesson: 'debugging',
   isSymptom: true,
   *find(app, earlier) {
-    if (hasClusterFault(earlier)) return;
     for (const workload of app.workloads.filter(isOwn)) {
       const pod = livePods(workload).findLast((each) => !isReady(each));
-      if (
-        pod === undefined ||
-        earlier.some((each) => each.level !== 'note' && concerns(each, new Set([workload.ref])))
-      )
-        continue;
+      const isCause = (each: Finding) =>
+        each.level !== 'note' && !isOfCluster(each) && concerns(each, new Set([workload.ref]));
+      if (pod === undefined || earlier.some(isCause)) continue;
 
       const { metadata, status } = pod.object;
       const ready = findCondition(status?.conditions, 'Ready');
       const waitedMs = app.since(ready?.lastTransitionTime ?? metadata.creationTimestamp);
       const blocker = findBlocker(app, pod.object);
+      // During a fault, only a field of its own shows that a pod would be stuck anyway.
+      if (blocker === undefined && hasClusterFault(earlier)) continue;
+
       const base = {
         about: workload,
+        pod,
         title: texts.title({ name: workload.name }),
         commands: [describe(pod)],
       };

@@ -47,6 +47,7 @@ export const probeCannotPass: Rule = {
         const text = isErrored ? texts.errored : texts.startup;
         yield {
           about: workload,
+          pod,
           level: isErrored && isBlocking ? 'broken' : 'warning',
           field: [...field, `${kind}Probe`],
           title: texts.title({ name: workload.name, kindOfProbe: kind }),

@@ -79,6 +79,7 @@ export const probeKills: Rule = {
         if (hasRecovered(app, status, probe, failure.atMs)) {
           yield {
             about: workload,
+            pod,
             level: 'note',
             title: texts.pastTitle({ name: workload.name }),
             sentence: texts.past({ ...failure.params, kindOfProbe: kind }),
@@ -97,6 +98,7 @@ export const probeKills: Rule = {
         const source = sourceOfPod(pod.object, workload.ref);
         yield {
           about: workload,
+          pod,
           field: [...field, `${kind}Probe`],
           title:
             failure.reason === 'closed'

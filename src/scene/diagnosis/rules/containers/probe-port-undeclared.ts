@@ -40,6 +40,7 @@ export const probePortUndeclared: Rule = {
       if (declared.length === 0 || odd?.port === undefined) continue;
       yield {
         about: workload,
+        pod,
         certainty: 'assumed',
         field: [...field, odd.probe],
         title: texts.title({ name: workload.name }),

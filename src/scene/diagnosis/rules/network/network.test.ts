@@ -140,13 +140,13 @@ describe("a Service's port", () => {
 
   it('targets a closed port', () =>
     expect(withWeb({ listens: [8080, 9090] }).service('web').report).toMatchInlineSnapshot(`
-    "broken wrong-target-port: Service web targets a closed port
-    Service \`web\` targets port \`80\`, but the \`web\` pods listen on \`8080, 9090\`.
-    at: Service/team/web spec.ports.0.targetPort
-    run: kubectl describe service web -n team; kubectl get endpointslices -l kubernetes.io/service-name=web -n team
-    close-up: service Service/team/web
-    repair: Service/team/web spec.ports.0.targetPort = 8080"
-  `));
+      "broken wrong-target-port: Service web targets a closed port
+      Service \`web\` targets port \`80\`, but the \`web\` pods listen on \`8080, 9090\`.
+      at: Service/team/web spec.ports.0.targetPort
+      run: kubectl describe service web -n team; kubectl get endpointslices -l kubernetes.io/service-name=web -n team
+      close-up: service Service/team/web 80 8080, 9090
+      repair: Service/team/web spec.ports.0.targetPort = 8080"
+    `));
   it('targets an undeclared port of an unknown image', () =>
     expect(
       withWeb({ ...standIn, ...declares(http) }).service('web').explanation,
@@ -160,13 +160,13 @@ describe("a Service's port", () => {
   it('bypasses the port that the app uses', () =>
     expect(withWeb({ ...standIn, listens: [80] }).service('web', targets(81)).report)
       .toMatchInlineSnapshot(`
-    "warning (assumed) wrong-target-port: Service web targets a closed port
-    Service \`web\` forwards port \`80\` to \`81\`, which no container declares, although the app in \`web\` listens on \`80\`.
-    at: Service/team/web spec.ports.0.targetPort
-    run: kubectl describe service web -n team; kubectl get endpointslices -l kubernetes.io/service-name=web -n team
-    close-up: service Service/team/web
-    repair: Service/team/web spec.ports.0.targetPort = 80"
-  `));
+        "warning (assumed) wrong-target-port: Service web targets a closed port
+        Service \`web\` forwards port \`80\` to \`81\`, which no container declares, although the app in \`web\` listens on \`80\`.
+        at: Service/team/web spec.ports.0.targetPort
+        run: kubectl describe service web -n team; kubectl get endpointslices -l kubernetes.io/service-name=web -n team
+        close-up: service Service/team/web 81
+        repair: Service/team/web spec.ports.0.targetPort = 80"
+      `));
   it('targets a misspelled name', () =>
     expect(
       withWeb(declares({ name: 'metrics', containerPort: 9090 }, http)).service(
@@ -174,13 +174,13 @@ describe("a Service's port", () => {
         targets('htp'),
       ).report,
     ).toMatchInlineSnapshot(`
-    "broken wrong-target-port: Service web targets a closed port
-    Service \`web\` targets a port named \`htp\`, but the ports in \`web\` are named \`metrics, http\`.
-    at: Service/team/web spec.ports.0.targetPort
-    run: kubectl describe service web -n team; kubectl get endpointslices -l kubernetes.io/service-name=web -n team
-    close-up: service Service/team/web
-    repair: Service/team/web spec.ports.0.targetPort = "http""
-  `));
+      "broken wrong-target-port: Service web targets a closed port
+      Service \`web\` targets a port named \`htp\`, but the ports in \`web\` are named \`metrics, http\`.
+      at: Service/team/web spec.ports.0.targetPort
+      run: kubectl describe service web -n team; kubectl get endpointslices -l kubernetes.io/service-name=web -n team
+      close-up: service Service/team/web htp
+      repair: Service/team/web spec.ports.0.targetPort = "http""
+    `));
   it('targets a name without any', () =>
     expect(
       withWeb(declares({ containerPort: 80 })).service('web', targets('http')).explanation,

@@ -9,6 +9,7 @@ import { ofTermination } from '../../../settings/containers.ts';
 import { sourceOfPod } from '../../../settings/setting.ts';
 import type { Service } from '#api/generated/core-v1.ts';
 import type { Entry } from '../../../view/catalog.ts';
+import { recordOf } from '../../../facts/workload.ts';
 
 const texts = defineTexts('problem.requests-lost', {
   title: 'Service {{name}} sent requests to stopped pods',
@@ -39,13 +40,20 @@ const findHookSettings = (app: Application, service: Entry<Service>) =>
     return pod !== undefined && isMoot ? ofTermination(sourceOfPod(pod.object, ref)) : [];
   });
 
+const podsBehind = (app: Application, service: Entry<Service>) =>
+  app.selectedBy(service).flatMap(({ pods }) => pods);
+
 /** A container that crashed or was restarted stops while its pod is still Ready, hook or not. */
-const hasRestarted = (app: Application, service: Entry<Service>): boolean =>
-  app
-    .selectedBy(service)
-    .flatMap(({ pods }) => pods.flatMap(({ object }) => object.status?.containerStatuses ?? []))
+const recentExits = (app: Application, service: Entry<Service>) =>
+  podsBehind(app, service)
+    .flatMap(({ object }) => object.status?.containerStatuses ?? [])
     .flatMap(({ state, lastState }) => state?.terminated ?? lastState?.terminated ?? [])
-    .some(({ finishedAt }) => app.since(finishedAt) < rememberedMs);
+    .filter(({ finishedAt }) => app.since(finishedAt) < rememberedMs);
+
+/** Pods that stopped with their node say nothing about how they shut down. */
+const hasLostPower = (app: Application, service: Entry<Service>): boolean =>
+  podsBehind(app, service).some((pod) => recordOf(app, pod).actual === 'down') ||
+  recentExits(app, service).some(({ reason }) => reason === 'Unknown');
 
 export const requestsLost: Rule = {
   name: 'requests-lost',
@@ -76,7 +84,7 @@ export const requestsLost: Rule = {
         };
 
       const service = app.catalog.find(`Service/${key}`) as Entry<Service> | undefined;
-      if (service === undefined || !isOwn(service)) continue;
+      if (service === undefined || !isOwn(service) || hasLostPower(app, service)) continue;
       if (isLag && app.endpointsOf(service).length === 0) continue;
 
       const title = texts.title({ name: service.name });
@@ -87,7 +95,9 @@ export const requestsLost: Rule = {
 
       const settings = findHookSettings(app, service);
       const text =
-        settings.length === 0 && !hasRestarted(app, service) ? texts.usual : texts.despite;
+        settings.length === 0 && recentExits(app, service).length === 0
+          ? texts.usual
+          : texts.despite;
       yield { about: service, title, sentence: text({ count }), settings };
     }
   },

@@ -121,11 +121,14 @@ export const wrongTargetPort: Rule = {
       const details = workloads.flatMap((workload) => checkNumbers(app, service, workload) ?? []);
       const detail = checkNames(service, workloads) ?? details[0];
       if (detail === undefined) continue;
+
+      const { port = '', open = '' } = detail.sentence.params;
+      const mismatch = { port, open: String(open) };
       yield {
         ...detail,
         about: service,
         title: texts.title({ name: service.name }),
-        why: { subject: { name: 'service', ref: service.ref } },
+        why: { subject: { name: 'service', ref: service.ref, mismatch } },
         commands: [
           describe(service),
           kubectl(`get endpointslices -l kubernetes.io/service-name=${service.name}`, service),

@@ -178,6 +178,7 @@ export const claimUnbound: Rule = {
         about: claim,
         title: texts.title({ name: claim.name }),
         affects: users,
+        blocksScheduling: true,
         why: { subject: { name: 'volume', ref: claim.ref } },
         field: classField,
         commands: [describe(claim), 'kubectl get storageclass,pv'],

@@ -30,6 +30,8 @@ export const noNodeFits: Rule = {
       const [field, sentence] = findObstacle(app, pod.object, message) ?? [];
       yield {
         about: workload,
+        pod,
+        blocksScheduling: true,
         title: (workload.pods.some(isReady) ? texts.partly : texts.title)({ name }),
         sentence: sentence ?? texts.usual({ name, message }),
         settings: ofUnschedulable(sourceOfPod(pod.object, workload.ref), message).filter(

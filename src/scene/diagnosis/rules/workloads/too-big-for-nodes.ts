@@ -62,6 +62,7 @@ export const tooBigForNodes: Rule = {
         const lacksUnit = resource === 'cpu' && asked >= 50_000;
         yield {
           about: workload,
+          blocksScheduling: true,
           field,
           repair: field && lacksUnit ? setField(workload, field, `${asked / 1000}m`) : undefined,
           title: texts.title({ name: workload.name }),

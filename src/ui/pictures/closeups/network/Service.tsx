@@ -34,13 +34,17 @@ const texts = defineTexts('close-up.service', {
   noRequests: 'gets no requests',
   byDns: 'found by DNS',
   otherLabel: "not selected: labels don't match",
+  closed: 'refused at port {{port}}',
+  mismatch: 'Requests go to port {{port}}, but the pods use {{open}}.',
+  unanswered: 'Requests go to port {{port}}, which the pods don’t offer.',
   nobody: 'No pod has these labels.',
 });
 
-function ruleText(row: ServiceRow, { clusterIP, rules, bias }: ServiceModel): Sentence {
+function ruleText(row: ServiceRow, { clusterIP, rules, bias, mismatch }: ServiceModel): Sentence {
   const isReady = row.endpoint?.isReady === true;
   if (clusterIP === undefined) return isReady ? texts.byDns() : texts.noRequests();
   if (!row.isInRules) return isReady ? commonTexts.ahead() : texts.noRequests();
+  if (mismatch !== undefined) return texts.closed(mismatch);
   if (row.isChosen) return texts.thisRequest();
   return bias === undefined ? texts.share({ count: rules.backends }) : texts[bias]();
 }
@@ -99,7 +103,7 @@ function Policy({ policy: { names, admits, isEnforced } }: { readonly policy: In
 
 export function Service({ model }: { readonly model: ServiceModel }) {
   const say = useSay();
-  const { clusterIP, selected, others, rules, focus, ingresses } = model;
+  const { clusterIP, selected, others, rules, focus, ingresses, mismatch } = model;
   const hasRules = focus !== 'slice';
   const rulesAuthor = hasRules && rules.ofNodes > 0 ? texts.onNodes(rules) : texts.byProxy();
   const isFollowing = selected.shown.some(({ isChosen }) => isChosen);
@@ -148,7 +152,7 @@ export function Service({ model }: { readonly model: ServiceModel }) {
         {selected.shown.length === 0 && <p className={css.nobody}>{say(texts.nobody())}</p>}
         {selected.shown.map((row, at) => {
           const { endpoint, isInRules, isChosen } = row;
-          const isLit = isInRules && (isChosen || !isFollowing);
+          const isLit = isInRules && !mismatch && (isChosen || !isFollowing);
           const place = (gridColumn: number) => ({ gridRow: at + 2, gridColumn });
           return (
             <Fragment key={row.pod.key}>
@@ -180,6 +184,7 @@ export function Service({ model }: { readonly model: ServiceModel }) {
                   style={place(5)}
                   data-in-rules={isInRules}
                   data-lit={isLit}
+                  data-refused={isInRules && mismatch !== undefined}
                 >
                   {say(ruleText(row, model))}
                 </b>
@@ -190,6 +195,11 @@ export function Service({ model }: { readonly model: ServiceModel }) {
       </div>
       {selected.more > 0 && (
         <p className={parts.faint}>{say(commonTexts.more({ count: selected.more }))}</p>
+      )}
+      {mismatch && (
+        <p className={css.stale} data-mismatch>
+          {say((mismatch.open ? texts.mismatch : texts.unanswered)(mismatch))}
+        </p>
       )}
       {model.stale.slice(0, maxStale).map(({ node, addresses }) => (
         <p key={node} className={css.stale}>

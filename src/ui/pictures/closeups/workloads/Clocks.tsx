@@ -48,7 +48,8 @@ function Dial({ timer, nowMs, question, setting, isFocus }: DialProps) {
   const { durationMs, startedMs, endedMs } = timer;
   const hasEnded = endedMs !== undefined;
   const dueMs = timer.dueMs ?? (startedMs ?? nowMs) + durationMs;
-  const leftMs = hasEnded ? 0 : Math.max(0, dueMs - nowMs);
+  // Times are fractions, and a rounding error would add a second.
+  const leftMs = hasEnded ? 0 : Math.max(0, Math.round(dueMs - nowMs));
   const isActive = startedMs !== undefined && !hasEnded;
   const left = Math.ceil(leftMs / 1000);
   return (
@@ -68,9 +69,9 @@ function Dial({ timer, nowMs, question, setting, isFocus }: DialProps) {
 }
 
 /** The period during which a timer runs, or undefined if it hasn't started. */
-function periodOf({ startedMs, endedMs, durationMs }: Timer) {
+function periodOf({ startedMs, endedMs, dueMs, durationMs }: Timer) {
   if (startedMs === undefined) return undefined;
-  return { fromMs: startedMs, toMs: endedMs ?? startedMs + durationMs };
+  return { fromMs: startedMs, toMs: endedMs ?? dueMs ?? startedMs + durationMs };
 }
 
 function useMarkers({ lostMs, backMs, nowMs, isOff, toleration }: ClocksModel): Marker[] {

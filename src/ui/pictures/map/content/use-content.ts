@@ -8,13 +8,12 @@ import { objectElementId, podElementId, type ElementId } from '#scene/story/stor
 import { demoNamespace } from '#scene/view/subject.ts';
 import { say } from '../../../i18n/say.ts';
 import { partsTaught } from '../../../store/lesson/lesson-state.ts';
-import { rankScene, type SceneState } from '../../../store/picture/scene-store.ts';
+import { rankScene, type SceneState, machineFacts } from '../../../store/picture/scene-store.ts';
 import { useShownProblems } from '../../../store/picture/shown-problems.ts';
 import { isSystem } from '../../../store/picture/system-pods.ts';
 import { useApps, useFocus, useLesson, usePage, useRun } from '../../../store/use-page.ts';
 import { useScene, useStory, useView } from '../../../store/use-page.ts';
 import type { MapContent } from './content.ts';
-import { sideOf } from '../machines/looks.ts';
 import { minColumns } from '../layout/node-layout.ts';
 import { machineOfElement } from '../motion/routes.ts';
 import { rowsOf, withComing, type Row } from './rows.ts';
@@ -44,7 +43,8 @@ export function usePointedAt(): readonly ElementId[] {
 export const podsAmong = ({ podsByElementId, pods }: SceneState, ids: readonly ElementId[]) =>
   ids.flatMap((id) => podsByElementId.get(id) ?? pods.get(id) ?? []);
 
-export function failingMachines({ machines, nodes, faults }: SceneState): readonly string[] {
+export function failingMachines(scene: SceneState): readonly string[] {
+  const { machines, nodes } = scene;
   const failing = [...machines.values()].filter(({ name, on }) => {
     const node = nodes.get(name);
     // Workers that are still joining would otherwise push each other out of the columns.
@@ -52,7 +52,7 @@ export function failingMachines({ machines, nodes, faults }: SceneState): readon
     return (
       (!on && (node !== undefined || machines.size < 30)) ||
       isLost ||
-      sideOf(faults.values(), name) === 'small'
+      machineFacts(scene).node(name).isCutOff
     );
   });
 

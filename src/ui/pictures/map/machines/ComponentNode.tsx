@@ -12,13 +12,7 @@ import { usePage, useScene, useStory, useView } from '../../../store/use-page.ts
 import { CountdownRing, useWait } from '../motion/Countdown.tsx';
 import { useIsOnWay } from '../light.ts';
 import { chipProcess, isControlPlanePart, processLook } from './looks.ts';
-import {
-  etcdFactsAt,
-  etcdMembersOf,
-  healthyEtcd,
-  partLook,
-  type PartLook,
-} from './machine-look.ts';
+import { etcdFactsAt, healthyEtcd, partLook, type PartLook } from './machine-look.ts';
 import { useElementLight } from '../map-context.ts';
 import type { Tile } from '../layout/plan.ts';
 import { notes, roles } from '../texts.ts';
@@ -26,6 +20,7 @@ import { measure } from '../layout/wrap.ts';
 import { pictureLabels } from '../../labels.ts';
 import { uiLabels } from '../../../labels/ui.ts';
 import css from '../map.module.css';
+import { machineFacts } from '../../../store/picture/scene-store.ts';
 
 export type ComponentNodeType = Node<{ readonly tile: Tile }, 'component'>;
 
@@ -69,7 +64,7 @@ export function Component({ machine, program, width, height }: ComponentProps) {
   const etcd = useScene(
     useShallow((scene) => (isControlPlane ? etcdFactsAt(scene, machine) : healthyEtcd)),
   );
-  const hasPeers = useScene((scene) => program === 'etcd' && etcdMembersOf(scene).length > 1);
+  const hasPeers = useScene((scene) => program === 'etcd' && machineFacts(scene).etcd.size > 1);
 
   const id = `process:${machine}/${process?.name ?? program}`;
   const isChosen = useView((view) => view.selected === id);

@@ -15,7 +15,7 @@ import { Component } from './ComponentNode.tsx';
 import { Countdown, useWait } from '../motion/Countdown.tsx';
 import { textWidth } from '../layout/geometry.ts';
 import { useMachineLight } from '../light.ts';
-import { chipProcess, nodeState, sideOf, type NodeState } from './looks.ts';
+import { chipProcess, nodeState, type NodeState } from './looks.ts';
 import { machineLook, nodeFactsOf, noPowerText } from './machine-look.ts';
 import { cellsOf } from '../layout/node-layout.ts';
 import type { Box, Column } from '../layout/plan.ts';
@@ -24,6 +24,7 @@ import { measure } from '../layout/wrap.ts';
 import { uiLabels } from '../../../labels/ui.ts';
 import { pictureLabels } from '../../labels.ts';
 import css from '../map.module.css';
+import { machineFacts } from '../../../store/picture/scene-store.ts';
 
 export type MachineNodeType = Node<{ readonly box: Box }, 'machine'>;
 
@@ -60,7 +61,7 @@ function MachineBox({ machine, box }: BoxProps) {
   const say = useSay();
   const { name, role, on, address, zone } = machine;
   const light = useMachineLight(name);
-  const isCutOff = useScene((scene) => sideOf(scene.faults.values(), name) === 'small');
+  const isCutOff = useScene((scene) => machineFacts(scene).node(name).isCutOff);
   const facts = useScene(useShallow((scene) => nodeFactsOf(scene.nodes.get(name), box.hasBars)));
   const { state, tag } = machineLook(machine, facts, isCutOff);
   const isChosen = useView(

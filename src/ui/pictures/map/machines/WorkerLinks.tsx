@@ -7,6 +7,7 @@ import { useScene } from '../../../store/use-page.ts';
 import { bottom, pathOf, rounded } from '../layout/geometry.ts';
 import { useLayout } from '../map-context.ts';
 import css from '../map.module.css';
+import { machinesOf, sidesOf } from '#scene/history/network-rules.ts';
 
 const texts = defineTexts('map.link', {
   cut: '{{ends}} cut',
@@ -16,14 +17,15 @@ const texts = defineTexts('map.link', {
 
 export function WorkerLinks() {
   return [...useScene((scene) => scene.faults).values()]
-    .filter(({ rule }) => rule.from.length === 1 && rule.to.length === 1)
+    .filter(({ rule }) => sidesOf(rule).flat().length === 2)
     .map(({ id, rule }) => <WorkerLink key={id} rule={rule} />);
 }
 
-function WorkerLink({ rule: { kind, from, to } }: Pick<FaultRecord, 'rule'>) {
+function WorkerLink({ rule }: Pick<FaultRecord, 'rule'>) {
   const say = useSay();
   const { columns, width, height } = useLayout();
-  const names = [...from, ...to];
+  const { kind } = rule;
+  const names = machinesOf(rule);
   const [left, right] = columns.filter(({ machines }) =>
     machines.some((name) => names.includes(name)),
   );

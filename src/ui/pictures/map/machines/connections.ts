@@ -1,6 +1,6 @@
 // Decides how each edge is drawn, from the connections that the simulation has.
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { separates } from '#scene/history/etcd-group.ts';
+import { separates } from '#scene/history/network-rules.ts';
 import type { FaultRecord, WireRecord } from '#scene/history/records.ts';
 import type { SceneState } from '../../../store/picture/scene-store.ts';
 import { chipProcess, chipProgram } from './looks.ts';

@@ -7,7 +7,7 @@ import type {
   PodRecord,
   ProcessRecord,
 } from '#scene/history/records.ts';
-import { isolates } from '#scene/history/etcd-group.ts';
+import { isolates, sidesOf } from '#scene/history/network-rules.ts';
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import type { Space } from '#scene/apps/graph.ts';
 import { isSystem } from '../../../store/picture/system-pods.ts';
@@ -105,23 +105,10 @@ export function nodeState(
 
 /** The machines on the smaller side of a cut, in the order listed in its rule. */
 export function cutSide({ rule }: FaultRecord): readonly string[] {
-  if (rule.kind !== 'cut') return [];
-  if (rule.to.includes('*')) return rule.from;
-  if (rule.from.includes('*')) return rule.to;
-  return rule.from.length <= rule.to.length ? rule.from : rule.to;
+  return rule.kind === 'cut' ? sidesOf(rule)[0] : [];
 }
 
 export const isPartition = ({ rule }: FaultRecord): boolean => isolates(rule);
-
-/** Which side of a partition a machine is on, or undefined if there is no partition. */
-export function sideOf(
-  faults: Iterable<FaultRecord>,
-  machine: string,
-): 'small' | 'large' | undefined {
-  const cuts = [...faults].filter(isPartition);
-  if (cuts.length === 0) return undefined;
-  return cuts.some((fault) => cutSide(fault).includes(machine)) ? 'small' : 'large';
-}
 
 function ownerOf({ owner, name }: PodRecord): string {
   if (owner === null) return name;

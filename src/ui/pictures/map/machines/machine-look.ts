@@ -1,8 +1,7 @@
 // Decides the appearance and labels of a machine and its components. Each state has one appearance.
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { MachineRecord, NodeRecord, ProcessRecord } from '#scene/history/records.ts';
-import { quorumOf, reachedFrom } from '#scene/history/etcd-group.ts';
-import type { SceneState } from '../../../store/picture/scene-store.ts';
+import { type SceneState, machineFacts } from '../../../store/picture/scene-store.ts';
 import { chipProcess, chipProgram, nodeState, processLook, type NodeState } from './looks.ts';
 
 const texts = defineTexts('map', {
@@ -119,44 +118,19 @@ export function machineLook(
 export interface EtcdFacts {
   /** Whether this machine is unable to reach a quorum of etcd members. */
   readonly lacksMajority: boolean;
-  /** Like `lacksMajority`, but also true while a leader hasn't noticed that yet. */
-  readonly cannotCommit: boolean;
   /** The latest term in which a member is the leader; 0 if there is no leader. */
   readonly leadingTerm: number;
 }
 
 /** For a component that doesn't depend on etcd. */
-export const healthyEtcd: EtcdFacts = { lacksMajority: false, cannotCommit: false, leadingTerm: 0 };
-
-/** The members that vote. */
-export function etcdMembersOf({ machines, processesByMachine }: SceneState) {
-  return [...machines.values()].flatMap(({ name, role, on }) => {
-    const process =
-      role === 'worker' ? undefined : chipProcess(processesByMachine.get(name), 'etcd');
-    // A stopped member has no Raft state, but still counts.
-    const isVoter =
-      process?.name === 'etcd' && process.isRemoved !== true && process.raft?.role !== 'learner';
-
-    return isVoter ? [{ name, raft: process.raft, runs: on && process.state === 'running' }] : [];
-  });
-}
+export const healthyEtcd: EtcdFacts = { lacksMajority: false, leadingTerm: 0 };
 
 export function etcdFactsAt(scene: SceneState, machine: string): EtcdFacts {
-  const members = etcdMembersOf(scene);
-  const names = reachedFrom(
-    machine,
-    members.filter(({ runs }) => runs).map(({ name }) => name),
-    [...scene.faults.values()].map(({ rule }) => rule),
-  );
-  const reached = members.filter(({ name }) => names.includes(name));
-  // A leader keeps its role briefly after losing quorum.
-  const hasLeader = reached.some(({ raft }) => raft?.role === 'leader');
-  const terms = members.map(({ raft, runs }) => (runs && raft?.role === 'leader' ? raft.term : 0));
-  const cannotCommit = members.length > 0 && reached.length < quorumOf(members.length);
+  const facts = machineFacts(scene);
+  const leader = chipProcess(scene.processesByMachine.get(facts.etcd.leader), 'etcd');
   return {
-    lacksMajority: cannotCommit && !hasLeader,
-    cannotCommit,
-    leadingTerm: Math.max(0, ...terms),
+    lacksMajority: facts.etcd.state !== 'absent' && !facts.hasQuorumAt(machine),
+    leadingTerm: leader?.raft?.term ?? 0,
   };
 }
 

@@ -3,22 +3,10 @@ import type { WaitRecord } from '#scene/history/records.ts';
 import { timeLeft } from '../../../i18n/format.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { useLanguage } from '../../../i18n/set-up.ts';
-import { rankScene, type SceneState } from '../../../store/picture/scene-store.ts';
+import { rankScene, machineFacts } from '../../../store/picture/scene-store.ts';
 import { useRun, useScene } from '../../../store/use-page.ts';
-import { etcdFactsAt } from '../machines/machine-look.ts';
 import { countdowns } from '../texts.ts';
-import { chipProcess } from '../machines/looks.ts';
 import css from '../map.module.css';
-
-const endsWithWrite = new Set<WaitRecord['reason']>(['lease', 'node-heartbeat', 'toleration']);
-
-/** Without a quorum or its API server, a timer may still be running, but its write can't happen. */
-function canEnd(scene: SceneState, { reason, machine }: WaitRecord): boolean {
-  if (!endsWithWrite.has(reason)) return true;
-
-  const server = chipProcess(scene.processesByMachine.get(machine), 'kube-apiserver');
-  return (server?.state ?? 'running') === 'running' && !etcdFactsAt(scene, machine).cannotCommit;
-}
 
 /** The pod, the Lease or the node that a timer is about. */
 export function subjectOf({ subject }: WaitRecord) {
@@ -33,7 +21,7 @@ const togetherMs = 1000;
 export function useWait(matches: (wait: WaitRecord) => boolean): WaitRecord | undefined {
   return useScene((scene) => {
     const waits = [...scene.waits.values()]
-      .filter((wait) => matches(wait) && canEnd(scene, wait))
+      .filter((wait) => matches(wait) && machineFacts(scene).canEnd(wait))
       .sort((a, b) => a.untilMs - b.untilMs);
 
     return waits
@@ -44,7 +32,7 @@ export function useWait(matches: (wait: WaitRecord) => boolean): WaitRecord | un
 
 /** The time until the wait ends on the map's clock, in steps of `stepMs`. */
 export const useLeftMs = ({ untilMs }: WaitRecord, stepMs = 1000): number =>
-  useRun(({ sceneMs }) => Math.max(0, Math.ceil((untilMs - sceneMs) / stepMs) * stepMs));
+  useRun(({ sceneMs }) => Math.max(0, Math.ceil(Math.round(untilMs - sceneMs) / stepMs) * stepMs));
 
 interface PillProps {
   readonly wait: WaitRecord;

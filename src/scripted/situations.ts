@@ -1,15 +1,18 @@
 // Says what a frame shows, compared with the start of its step. It reads only that frame's records
 // and output, so its sentence is true for as long as it's returned.
 import { joinSentences } from '#actions/formats.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { shortMachine } from '../history/names.ts';
-import type { PodRecord, SceneRecord } from '../history/records.ts';
-import { rowId, rowOf } from './focus.ts';
-import { isOwn } from '../view/application.ts';
-import { etcdAfter } from '../history/etcd-group.ts';
+import { defineTexts, type Sentence, findSentence } from '#actions/text.ts';
+import { shortMachine } from '#scene/history/names.ts';
+import type { PodRecord, SceneRecord } from '#scene/history/records.ts';
+import { rowId, rowOf } from '#scene/map/focus.ts';
+import { isOwn } from '#scene/view/application.ts';
+import { factsOfRecords } from '#scene/facts/facts.ts';
+import { describeWorkloads } from '#scene/facts/workload.ts';
+import { describeNodes } from '#scene/facts/node.ts';
+import { describeComponents, describeEtcd } from '#scene/facts/control-plane.ts';
 
 /** The keys are the names that a script's `captions` use. */
-export const texts = defineTexts('situation', {
+const texts = defineTexts('situation', {
   stored: 'etcd has stored the desired state. Creating its pods is up to the controllers.',
   pending: 'A new pod is Pending until the scheduler finds a node for it.',
   displaced: 'A replacement is Pending until the scheduler finds a node for it.',
@@ -20,17 +23,14 @@ export const texts = defineTexts('situation', {
   surge: 'The new version starts while the old pods keep running.',
   rolling: 'The rollout starts new pods and stops old ones.',
   recreating: 'The old pods have stopped, and the new version is still starting.',
-  empty: { one: '{{names}} has no pods.', other: '{{names, and}} have no pods.' },
+
   evicted: 'Pods are evicted from {{names, and}}, and their replacements start elsewhere.',
   replacing: 'A new pod starts for each one that was deleted.',
   stopping: "A deleted pod's containers stop, and then the pod is removed.",
   failing: { one: '{{names}} has a failing pod.', other: '{{names, and}} have failing pods.' },
   gone: 'No pods of {{names, and}} are left.',
   completed: 'The pods of {{names, and}} have completed.',
-  ready: {
-    one: '{{names}} has {{ready}} of {{wanted, pod|pods}} Ready.',
-    other: '{{names, and}} have {{ready}} of {{wanted, pod|pods}} Ready.',
-  },
+
   updated: {
     one: '{{names}} has {{ready}} of {{wanted, pod|pods}} Ready, on the new version.',
     other: '{{names, and}} have {{ready}} of {{wanted, pod|pods}} Ready, on the new version.',
@@ -39,28 +39,11 @@ export const texts = defineTexts('situation', {
     one: '{{names}} has {{ready}} of {{wanted, pod|pods}} Ready, on the other nodes.',
     other: '{{names, and}} have {{ready}} of {{wanted, pod|pods}} Ready, on the other nodes.',
   },
-  silent: 'The heartbeats have stopped, but the cluster still lists {{names, and}} as Ready.',
-  lost: { one: '{{names}} is marked NotReady.', other: '{{names, and}} are marked NotReady.' },
-  tolerating: {
-    one: '{{names}} is marked NotReady. Its pods stay until their toleration runs out.',
-    other: '{{names, and}} are marked NotReady. Their pods stay until their toleration runs out.',
-  },
-  minority: 'etcd has {{up}} of {{all, member|members}}. Without a quorum, it accepts no writes.',
-  election: '{{up}} of {{all}} etcd members are a quorum, so they hold an election.',
-  elected: '{{leader}} is the new leader, and etcd accepts writes again.',
-  quorum: 'etcd has {{up}} of {{all, member|members}}, and {{leader}} is the leader.',
-  failover: 'Control loops that were on standby on {{names, and}} have taken over.',
 });
 
-/** `start`, `failed` and `result` take their sentences from the step's story. */
-type MomentName =
-  | Exclude<keyof typeof texts, 'recreating' | 'empty'>
-  | 'start'
-  | 'failed'
-  | 'result';
-
 export interface Situation {
-  readonly name: MomentName;
+  /** The key of a text here, a node's or the control plane's state, or `start`, `failed` or `result`. */
+  readonly name: string;
   readonly sentence?: Sentence;
   /** Whether the cluster will move on by itself, so that the step should wait. */
   readonly isPassing?: boolean;
@@ -75,57 +58,19 @@ const listOf = (all: readonly string[]) => {
   return { names: names.join(', '), count: names.length };
 };
 
-/** Whether the machine is off or isolated. */
 const isUnreachable = (machine: string, records: Records): boolean =>
-  records.some((each) =>
-    each.table === 'fault'
-      ? each.rule.kind === 'cut' && each.rule.from.includes(machine)
-      : each.table === 'machine' && each.name === machine && !each.on,
-  );
-
-const workingIn = (records: Records) =>
-  records
-    .filter((each) => each.table === 'process')
-    .filter(({ raft, lease }) => raft !== null || lease !== '')
-    .filter(({ state, machine }) => state === 'running' && !isUnreachable(machine, records));
-
-function etcdIn(records: Records) {
-  const { members, together } = etcdAfter(records, {});
-  const up = records
-    .filter((each) => each.table === 'process')
-    .filter(({ name, machine }) => name === 'etcd' && together.includes(machine));
-  const leader = up.find(({ raft }) => raft?.role === 'leader')?.machine ?? '';
-  const all = up[0]?.raft?.voters ?? members.length;
-  return { all, up: up.length, leader: shortMachine(leader) };
-}
+  factsOfRecords(records).node(machine).outages.length > 0;
 
 /** What has changed about etcd and the leaders. */
-export function ofControlPlane(before: Records, now: Records): Situation | undefined {
-  const [was, etcd] = [etcdIn(before), etcdIn(now)];
-  const hasQuorum = 2 * etcd.up > etcd.all;
+function ofControlPlane(before: Records, now: Records): Situation | undefined {
+  const [earlier, facts] = [factsOfRecords(before), factsOfRecords(now)];
+  const components = describeComponents(facts, earlier);
+  if (components?.name === 'failover') return components;
 
-  if (!hasQuorum)
-    return etcd.up === was.up
-      ? undefined
-      : { name: 'minority', sentence: texts.minority({ up: etcd.up, all: etcd.all }) };
-  if (etcd.leader === '')
-    return { name: 'election', sentence: texts.election(etcd), isPassing: true };
-
-  const holdersIn = (records: Records) =>
-    workingIn(records).filter(({ lease }) => lease.startsWith('kube-system/kube-'));
-  const [held, holders] = [holdersIn(before), holdersIn(now)];
-  const isPassing = holders.length < held.length;
-  const successors = holders.filter(({ id }) => !held.some((each) => each.id === id));
-  if (successors.length > 0 && !isPassing) {
-    const machines = listOf(successors.map(({ machine }) => shortMachine(machine)).sort());
-    return { name: 'failover', sentence: texts.failover(machines) };
-  }
-
-  if (etcd.leader !== was.leader)
-    return { name: 'elected', sentence: texts.elected(etcd), isPassing };
-  return etcd.up === was.up
-    ? undefined
-    : { name: 'quorum', sentence: texts.quorum(etcd), isPassing };
+  const etcd = describeEtcd(facts, earlier);
+  const isSameSize = facts.etcd.together.length === earlier.etcd.together.length;
+  if (isSameSize && (etcd.name === 'minority' || etcd.name === 'quorum')) return undefined;
+  return { ...etcd, isPassing: etcd.name === 'election' || components?.name === 'changing' };
 }
 
 /** A row of the map. A pod without an owner counts as a workload of its own. */
@@ -180,46 +125,52 @@ const isOnClosedNode = ({ node }: PodRecord, records: Records): boolean =>
       each.table === 'node' && each.name === node && (each.unschedulable || each.ready !== 'True'),
   );
 
+/** A finished Job lacks no pod, so it isn't counted. */
 function countReady(
   workloads: readonly Workload[],
+  now: Records,
   name: 'ready' | 'updated' | 'moved' = 'ready',
 ): Sentence {
-  const counted = workloads.filter(({ wanted, pods }) => (wanted ?? pods.length) > 0);
-  if (counted.length === 0) return texts.empty(namesOf(workloads));
-
-  return texts[name]({
-    ...namesOf(counted),
-    ready: podsOf(counted).filter(({ mark }) => mark === 'ready').length,
-    wanted: counted.reduce((sum, { wanted, pods }) => sum + (wanted ?? pods.length), 0),
+  const counts = workloads.map((each) => {
+    const pods = each.pods.filter(({ mark }) => mark !== 'done');
+    return {
+      name: each.name,
+      wanted: each.wanted ?? pods.length,
+      ...factsOfRecords(now).count(pods),
+    };
   });
+
+  const sentence = describeWorkloads(counts);
+  return (
+    (sentence.key === 'workload.ready' && findSentence(texts, name, sentence.params)) || sentence
+  );
 }
 
 function ofWorkers(before: Records, now: Records): Situation | undefined {
-  const workers = now.flatMap((each) =>
-    each.table === 'machine' && each.role === 'worker' ? each.name : [],
+  const [earlier, facts] = [factsOfRecords(before), factsOfRecords(now)];
+  const { machines } = facts.infrastructure;
+  const booting = machines
+    .map(({ name }) => name)
+    .filter((name) => facts.node(name).outages[0]?.kind === 'boot');
+  const wereReady = machines.flatMap(({ name, role }) =>
+    role === 'worker' && earlier.node(name).reported === 'True' ? name : [],
   );
-  const readyIn = (records: Records) =>
-    records.flatMap((each) => (each.table === 'node' && each.ready === 'True' ? each.machine : []));
-  const wereReady = readyIn(before).filter((name) => workers.includes(name));
-  const listed = now.flatMap((each) => (each.table === 'node' ? each.machine : []));
-  const lost = wereReady.filter((name) => listed.includes(name) && !readyIn(now).includes(name));
+  const lost = wereReady.filter((name) => (facts.node(name).reported ?? 'True') !== 'True');
   const silent = wereReady.filter(
     (name) => isUnreachable(name, now) && !isUnreachable(name, before),
   );
-  const nodes = lost.length > 0 ? lost : silent;
-  if (nodes.length === 0) return undefined;
 
-  const isThere = (pod: PodRecord) => nodes.includes(pod.node) && isStaying(pod);
-  const hit = workloadsIn(now).filter(({ pods }) => pods.some(isThere));
-  const isTolerating = podsOf(hit).some(({ owner }) => owner?.kind !== 'DaemonSet');
-  const whenLost = isTolerating ? 'tolerating' : 'lost';
-  const name = lost.length > 0 ? whenLost : 'silent';
+  const [state] = describeNodes(facts, [booting, lost].find((nodes) => nodes.length > 0) ?? silent);
+  if (state === undefined) return undefined;
 
-  return {
-    name,
-    sentence: texts[name](listOf(nodes.map(shortMachine))),
-    isPassing: name !== 'lost',
-  };
+  // A script's captions know these nodes only as `silent`, `tolerating` or `lost`.
+  if (state.name === 'booting') return { ...state, isPassing: true };
+  if (lost.length === 0) return { ...state, name: 'silent', isPassing: true };
+
+  const isEvictable = (pod: PodRecord) =>
+    lost.includes(pod.node) && isStaying(pod) && pod.owner?.kind !== 'DaemonSet';
+  const isPassing = podsOf(workloadsIn(now)).some(isEvictable);
+  return { ...state, name: isPassing ? 'tolerating' : 'lost', isPassing };
 }
 
 /** While pods come and go. `old` and `pods` are those of the changed workloads, before and now. */
@@ -280,7 +231,7 @@ function ofSettled(old: readonly PodRecord[], changed: readonly Workload[], now:
   const remaining = changed.filter((each) => each.pods.some(isStaying));
   const count = (name: 'ready' | 'updated' | 'moved') => ({
     name,
-    sentence: countReady(name === 'moved' ? remaining : changed, name),
+    sentence: countReady(name === 'moved' ? remaining : changed, now, name),
   });
   if (pods.length === 0) return count('ready');
   if (pods.every(({ mark }) => mark === 'done'))
@@ -373,11 +324,11 @@ export function findSituation(before: Records, now: Records): Situation | undefi
 /** Describes the cluster before a step, by what `show` names. Undefined if there's nothing to say. */
 export function describeOpening(records: Records, show: readonly string[]): Sentence | undefined {
   const shown = workloadsIn(records).filter(({ id }) => show.includes(id));
-  if (shown.length > 0) return countReady(shown);
+  if (shown.length > 0) return countReady(shown, records);
 
-  const etcd = etcdIn(records);
-  if (2 * etcd.up < etcd.all) return texts.minority(etcd);
-
-  const isAboutEtcd = show.join() === 'control-plane' && etcd.leader !== '';
-  return isAboutEtcd ? texts.quorum(etcd) : undefined;
+  const facts = factsOfRecords(records);
+  const { state } = facts.etcd;
+  const isAboutEtcd =
+    state === 'no-majority' || (state === 'led' && show.join() === 'control-plane');
+  return isAboutEtcd ? describeEtcd(facts).sentence : undefined;
 }

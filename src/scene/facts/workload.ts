@@ -1,0 +1,114 @@
+// A workload's facts, and the one place that puts them into words.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { Pod } from '#api/generated/core-v1.ts';
+import { shortList } from '../history/names.ts';
+import type { PodRecord } from '../history/records.ts';
+import { podRecord } from '../history/reducers/pods.ts';
+import { sumOf } from '../history/request-counts.ts';
+import {
+  isLasting,
+  isOwn,
+  wantedOf,
+  type Application,
+  type Workload,
+} from '../view/application.ts';
+import type { Entry } from '../view/catalog.ts';
+import { rankApplication } from '../view/subject.ts';
+import { factsOf, type PodCounts } from './facts.ts';
+
+const texts = defineTexts('workload', {
+  ready: {
+    one: '{{names}} has {{ready}} of {{wanted, pod|pods}} Ready.',
+    other: '{{names, and}} have {{ready}} of {{wanted, pod|pods}} Ready.',
+  },
+  differs: {
+    one: '{{names}} has {{serving}} of {{wanted, pod|pods}} serving, but Kubernetes lists {{ready}} as Ready.',
+    other:
+      '{{names, and}} have {{serving}} of {{wanted, pod|pods}} serving, but Kubernetes lists {{ready}} as Ready.',
+  },
+  demoReady: 'The demo shop has {{serving}} of {{wanted, pod|pods}} serving.',
+  empty: { one: '{{names}} has no pods.', other: '{{names, and}} have no pods.' },
+  notServing: {
+    one: '{{names}} has no serving pods',
+    other: '{{names, and}} have no serving pods',
+  },
+});
+
+export interface WorkloadFacts extends PodCounts {
+  readonly name: string;
+  readonly wanted: number;
+}
+
+/** A stored pod's record. In a real cluster, it has no `actual`. */
+export const recordOf = (app: Application, { uid, object }: Entry<Pod>): PodRecord =>
+  factsOf(app).pod(uid) ?? podRecord(object, uid, 0);
+
+export function workloadFacts(app: Application, workload: Workload): WorkloadFacts {
+  const pods = workload.pods.map((pod) => recordOf(app, pod));
+  return { name: workload.name, wanted: wantedOf(workload), ...factsOf(app).count(pods) };
+}
+
+/** Whether a workload should have a serving pod, and has none. A Job never lacks one. */
+export function isUnserved(app: Application, workload: Workload): boolean {
+  const { wanted, serving } = workloadFacts(app, workload);
+  return isLasting(workload) && wanted > 0 && serving === 0;
+}
+
+/** The user's workloads, or the demo's until there are any. The one that matters most is first. */
+export function usersWorkloads(app: Application): readonly Workload[] {
+  const { compare, isBackgroundDemo } = rankApplication(app);
+  return app.workloads.filter((each) => isOwn(each) && !isBackgroundDemo(each)).sort(compare);
+}
+
+const namesOf = (workloads: readonly { readonly name: string }[]) => ({
+  names: shortList(workloads.map(({ name }) => name)),
+  count: workloads.length,
+});
+
+const totalsOf = (workloads: readonly WorkloadFacts[]) => ({
+  wanted: sumOf(workloads, ({ wanted }) => wanted),
+  ready: sumOf(workloads, ({ ready }) => ready),
+  serving: sumOf(workloads, ({ serving }) => serving),
+});
+
+const isShort = ({ serving, wanted }: WorkloadFacts): boolean => serving < wanted;
+
+/** Counts the pods of those that lack some, or else of all. Where the report differs, it says both. */
+export function describeWorkloads(workloads: readonly WorkloadFacts[]): Sentence {
+  const told = workloads.filter(
+    workloads.some(isShort) ? isShort : ({ wanted, ready }) => wanted + ready > 0,
+  );
+  if (told.length === 0) return texts.empty(namesOf(workloads));
+
+  const { wanted, ready, serving } = totalsOf(told);
+  const params = { ...namesOf(told), wanted, ready };
+  return serving !== ready ? texts.differs({ ...params, serving }) : texts.ready(params);
+}
+
+/**
+ * How the user's app is doing after a fault. What was down `before` is left out, because it would
+ * read as that fault's doing. Undefined if nothing is left.
+ */
+export function describeApp(app: Application, before: Application): Sentence | undefined {
+  const wasDown = before.workloads.filter((each) => isUnserved(before, each)).map(({ ref }) => ref);
+  const lasting = usersWorkloads(app).filter(isLasting);
+  const all = lasting
+    .filter((each) => !wasDown.includes(each.ref) || !isUnserved(app, each))
+    .map((each) => workloadFacts(app, each));
+  if (all.length === 0) return undefined;
+
+  const isWell =
+    all.length === lasting.length &&
+    all.every((each) => !isShort(each) && each.ready === each.serving);
+  const isWholeDemo = isWell && rankApplication(app).demo === 'alone';
+  return isWholeDemo ? texts.demoReady(totalsOf(all)) : describeWorkloads(all);
+}
+
+/** Names those of the workloads that have no serving pod, without a final period. */
+export function describeUnserved(
+  app: Application,
+  workloads: readonly Workload[],
+): Sentence | undefined {
+  const unserved = workloads.filter((each) => isUnserved(app, each));
+  return unserved.length > 0 ? texts.notServing(namesOf(unserved)) : undefined;
+}

@@ -1,0 +1,41 @@
+// For how long a workload had no serving pod.
+import type { FaultLog } from '../history/fault-log.ts';
+import { cutOffBy } from '../history/network-rules.ts';
+import { valueAt } from '../history/series.ts';
+import type { Ref } from '../view/catalog.ts';
+import { nodesAmong } from '../view/infrastructure.ts';
+import type { Snapshot } from '../view/snapshot.ts';
+import type { Interval } from './model.ts';
+import type { TimelineRecorder } from './recorder.ts';
+import { edgesOf, timesOf } from './spans.ts';
+
+export interface DowntimeSources {
+  readonly timeline: TimelineRecorder;
+  readonly faults: FaultLog;
+}
+
+/** The length in milliseconds of the first outage that began within `period`, up to `now`. */
+export function measureDowntime(
+  { timeline, faults }: DowntimeSources,
+  workload: Ref,
+  period: Interval,
+  now: Snapshot,
+): number {
+  const pods = [...(timeline.workloads.get(workload)?.pods ?? [])];
+  const nodes = nodesAmong(now.infrastructure.machines);
+  const isServedAt = (atMs: number) => {
+    const cutOff = faults.activeAt(atMs).flatMap(({ rule }) => (rule ? cutOffBy(rule, nodes) : []));
+    return pods.some(({ states, node }) => {
+      const state = valueAt(states, atMs);
+      return state?.mark === 'ready' && !state.isDown && !cutOff.includes(node);
+    });
+  };
+
+  const changes = [...edgesOf(faults.all), ...timesOf(...pods.map(({ states }) => states))]
+    .filter((atMs) => atMs >= period.fromMs && atMs <= now.atMs)
+    .sort((a, b) => a - b);
+  const fromMs = changes.find((atMs) => atMs < period.toMs && !isServedAt(atMs));
+  if (fromMs === undefined) return 0;
+
+  return (changes.find((atMs) => atMs > fromMs && isServedAt(atMs)) ?? now.atMs) - fromMs;
+}
