@@ -6,6 +6,7 @@ import ts from 'typescript';
 import { readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { findDensityProblems } from './lint/density.mjs';
+import { findFaultSideProblems } from './lint/fault-sides.mjs';
 import { findImportProblems } from './lint/imports.mjs';
 import { findPageProblems } from './lint/page-rules.mjs';
 
@@ -124,6 +125,7 @@ const pageFiles = [...sources]
   .filter(([path]) => path.startsWith('src/ui/') && !path.includes('/testing/'))
   .map(([, file]) => file);
 problems.push(...findPageProblems(pageFiles), ...findImportProblems(sources));
+for (const [path, file] of sources) problems.push(...findFaultSideProblems(path, file));
 if (files === 0) problems.push('no files were looked at');
 for (const problem of problems) console.log(problem);
 console.log(`tidy: ${files} files, ${problems.length} problems`);

@@ -1,0 +1,37 @@
+// "Cut off" once had four definitions, because seven files read a network fault's two sides for
+// themselves. This rule of tidy.mjs leaves that to the lowest layers (src/scene/facts/README.md).
+import ts from 'typescript';
+
+const checked = /^src\/(scene|ui)\/|^src\/scripted\/situations\.ts$/;
+/** To name a fault, other files use `sidesOf` or `machinesOf` in history/network-rules.ts. */
+const allowed = /^src\/scene\/(history\/|causes\/|facts\/|view\/infrastructure\.ts$)|\/testing\//;
+
+const isSide = (name) => ['from', 'to'].includes(name.getText());
+/** It goes by names, because the page's files aren't type-checked here. */
+const isRule = (node) => node !== undefined && /(^|\.)rule$|^FaultRule$/.test(node.getText());
+
+function readsSide(node) {
+  if (ts.isPropertyAccessExpression(node)) return isSide(node.name) && isRule(node.expression);
+  if (!ts.isBindingElement(node) || !isSide(node.propertyName ?? node.name)) return false;
+
+  const { initializer, propertyName, type } = node.parent.parent;
+  return [initializer, propertyName, type].some(isRule);
+}
+
+/** One line for each place in the parsed `file` that reads a fault rule's `from` or `to`. */
+export function findFaultSideProblems(path, file) {
+  if (!checked.test(path) || allowed.test(path)) return [];
+
+  const problems = [];
+  const visit = (node) => {
+    if (readsSide(node)) {
+      const { line } = file.getLineAndCharacterOfPosition(node.getStart());
+      problems.push(`${path}:${line + 1} reads a side of a network fault: ask scene/facts instead`);
+    }
+
+    ts.forEachChild(node, visit);
+  };
+
+  visit(file);
+  return problems;
+}
