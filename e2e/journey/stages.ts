@@ -6,7 +6,7 @@ import type { Visitor } from './visitor.ts';
 type Stage = (visitor: Visitor, condition: Condition) => Promise<void>;
 
 const sentence = '[data-subtitle] [data-sentence]';
-const outcome = '[data-entry][data-expanded="true"] [data-outcome]';
+const outcome = '[data-entry][data-expanded="true"] [data-outcome] > p';
 const hello = '#cluster [data-pod^="default/hello-"]';
 
 /** With a keyboard open, eight lines and the one that is being typed. */

@@ -46,7 +46,10 @@ export function planLongRun({ day, scale, lessons, tasks }: LongRun): Record<str
       'BYSTANDERS=250 npx vitest run bystanders',
       'LONG_TESTS=1 npx vitest run scripted/drafts',
     ],
-    health: [`FIRST_SEED=${firstSeed} HEALTH_SEEDS=${25 * scale} npx vitest run health-truth`],
+    health: [
+      `FIRST_SEED=${firstSeed} HEALTH_SEEDS=${25 * scale} npx vitest run health-truth`,
+      `FIRST_SEED=${firstSeed} FACTS_SEEDS=${25 * scale} PREDICTION_SEEDS=${4 * scale} npx vitest run test/facts`,
+    ],
     input: [
       'LONG_TESTS=1 npx vitest run test/verdicts',
       `npm run -s fuzz:manifests -- --shard ${shard + 1}/${shards}`,

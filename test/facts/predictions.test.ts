@@ -1,0 +1,124 @@
+// Tests that what a workload's row predicts after a lost worker comes true. `PREDICTION_SEEDS=40` draws more apps.
+import { expect, it } from 'vitest';
+import { createRandom } from '#kernel/random.ts';
+import { Workbench } from '#scene/apps/testing/workbench.ts';
+import { parseAction } from '#scene/story/testing/play.ts';
+import { Outcomes } from '#session/playback/outcomes.ts';
+import { newRun } from '#session/run/opening.ts';
+import { seedsFrom } from '#test/testing/seeds.ts';
+import { pick } from './sequences.ts';
+
+const node = 'w2-k8s';
+const hostname = 'kubernetes.io/hostname';
+const unreachable = {
+  key: 'node.kubernetes.io/unreachable',
+  operator: 'Exists',
+  effect: 'NoExecute',
+};
+
+/** Eight workloads that prefer w2, each with up to two of the things that may hold a pod there. */
+function drawApp(seed: number): readonly object[] {
+  const random = createRandom(seed, 'predictions');
+  const preference = { matchExpressions: [{ key: hostname, operator: 'In', values: [node] }] };
+  const nodeAffinity = {
+    preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }],
+  };
+
+  return [...'abcdefgh'].flatMap((name) => {
+    const traits = [
+      {},
+      {},
+      {},
+      { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: name } }] },
+      { volumes: [{ name: 'data', hostPath: { path: `/srv/${name}` } }] },
+      { nodeSelector: pick(random, [{ [hostname]: node }, { 'kubernetes.io/os': 'linux' }]) },
+      { tolerations: [{ ...unreachable, tolerationSeconds: pick(random, [undefined, 60, 600]) }] },
+    ];
+    const containers = [{ name: 'app', image: 'nginx' }];
+    const metadata = { name, labels: { app: name } };
+    const template = {
+      metadata,
+      spec: {
+        containers,
+        affinity: { nodeAffinity },
+        ...pick(random, traits),
+        ...pick(random, traits),
+      },
+    };
+
+    const kind = pick(random, [
+      'Deployment',
+      'Deployment',
+      'Deployment',
+      'Deployment',
+      'StatefulSet',
+      'Pod',
+    ]);
+    const spec = {
+      replicas: pick(random, [1, 1, 2]),
+      selector: { matchLabels: metadata.labels },
+      template,
+    };
+    const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+    return [
+      { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec: claim },
+      kind === 'Pod'
+        ? { apiVersion: 'v1', kind, ...template }
+        : { apiVersion: 'apps/v1', kind, metadata, spec },
+    ];
+  });
+}
+
+const checked = new Set<string>();
+
+it.each(seedsFrom('PREDICTION_SEEDS', 2))('the rows of app %i come true', (seed) => {
+  const bench = new Workbench({ ...newRun('default', seed), equipped: true });
+  const { live } = bench;
+  bench.apply(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: drawApp(seed) }));
+  bench.wait(40);
+
+  const { event: root, atMs } = live.perform(parseAction(`${seed % 2 ? 'off' : 'cut'} ${node}`));
+  const now = () => live.scene.snapshot(live.nowMs);
+  const readRows = () => new Outcomes(live.scene).describe({ root, atMs }, now())?.workloads ?? [];
+  bench.wait(70);
+
+  const [rows, readMs] = [readRows(), live.nowMs];
+  bench.wait(20 * 60);
+
+  const { problems } = bench.apps();
+  for (const { ref, name, state } of rows) {
+    const pods = now()
+      .records('pod')
+      .filter(({ labels }) => labels['app'] === name);
+    checked.add(state.key);
+
+    if (state.key === 'workload-outcome.evictedIn') {
+      const [minutes = 0, seconds = 0] = String(state.params['time']).split(':').map(Number);
+      const dueMs = readMs + (minutes * 60 + seconds) * 1000;
+      expect(
+        pods.some(({ createdMs }) => Math.abs(createdMs - dueMs) < 3000),
+        ref,
+      ).toBe(true);
+      expect(readRows().find((row) => row.ref === ref)?.state.key, ref).toBe(
+        'workload-outcome.recovered',
+      );
+    } else if (state.key !== 'workload-outcome.serving') {
+      expect(
+        pods.filter(({ mark }) => mark === 'ready'),
+        `${ref}: ${state.key}`,
+      ).toEqual([]);
+    }
+
+    const isRed = problems.some(
+      ({ level, object, affects }) => level === 'broken' && [object, ...affects].includes(ref),
+    );
+    if (state.key === 'workload-outcome.untilNode')
+      expect(isRed, `${ref} has a problem`).toBe(true);
+  }
+});
+
+it('has checked both predictions', () => {
+  expect([...checked]).toEqual(
+    expect.arrayContaining(['workload-outcome.untilNode', 'workload-outcome.evictedIn']),
+  );
+});

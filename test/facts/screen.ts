@@ -1,0 +1,54 @@
+// Asks every surface what it would show at the end of a run.
+import type { Sentence } from '#actions/text.ts';
+import { factsOf } from '#scene/facts/facts.ts';
+import { justBeforeMs } from '#scene/story/hops.ts';
+import { findSituation } from '#scripted/situations.ts';
+import type { Activity } from '#session/playback/activity.ts';
+import { Outcomes } from '#session/playback/outcomes.ts';
+import { answer } from '#session/queries/queries.ts';
+import type { LiveRun } from '#session/run/live-run.ts';
+
+export type Screen = ReturnType<typeof readScreen>;
+
+export function readScreen(live: LiveRun, activity: Activity) {
+  const { scene, nowMs: atMs } = live;
+  const now = scene.snapshot(atMs);
+  const apps = answer(live, { query: 'apps' }, Infinity);
+  activity.takeChanges();
+
+  // The user can open any entry, not only the newest.
+  const diff = { added: [], updated: [], removed: [] };
+  const entries = activity.all.map((entry) => {
+    const moment = { entries: activity.all, chosen: entry.root, atMs, diff, realMs: undefined };
+    const outcome = new Outcomes(scene).take(moment) ?? {};
+    return { ...entry, outcome, result: outcome.results?.[entry.root] ?? entry.result };
+  });
+  const before = now.at((entries.at(-1)?.atMs ?? atMs) - justBeforeMs);
+
+  const sentences: Record<string, readonly (Sentence | undefined)[]> = {
+    health: [...apps.health.line, ...apps.health.stillWorks],
+    problems: apps.problems.flatMap((each) => [
+      each.headline,
+      each.sentence,
+      ...each.facts,
+      ...each.consequences,
+    ]),
+    outcome: entries.map(({ outcome }) => outcome.sentence),
+    figure: [findSituation(before.everyRecord(), now.everyRecord())?.sentence],
+  };
+
+  const cards = apps.spaces.flatMap(({ nodes }) => nodes).filter((node) => node.shape === 'card');
+  const drawn = {
+    map: now.records('pod'),
+    apps: cards.flatMap(({ sets }) => sets).flatMap(({ pods }) => pods),
+  };
+  const filled = Object.entries(drawn).map(([picture, pods]) => ({
+    picture,
+    names: pods
+      .filter(({ mark, actual }) => mark === 'ready' && actual === 'running')
+      .map(({ name }) => name),
+  }));
+
+  const isElecting = factsOf(now).etcd.state === 'electing';
+  return { ...apps, entries, sentences, filled, isElecting, waits: now.records('wait') };
+}
