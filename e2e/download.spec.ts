@@ -1,4 +1,5 @@
 // What a first visit downloads, and what happens if the worker's second download fails (decision 5).
+import { EventEmitter, once } from 'node:events';
 import { readFileSync, statSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from './helpers/page.ts';
@@ -111,4 +112,38 @@ test('the first answer needs no deferred code, and a retry loses nothing', async
   await expect(printed('configmap/typed-offline created')).toHaveCount(1);
   await expect(printed('control-plane').first()).toBeAttached();
   await expect(notice).toBeHidden();
+});
+
+test('on a slow network, input is acknowledged at once, and finds the open file', async ({
+  terrarium,
+  page,
+  context,
+}) => {
+  const hold = async (url: RegExp) => {
+    const gate = new EventEmitter();
+    const opened = once(gate, 'open');
+    await context.route(url, (route) => opened.then(() => route.continue()));
+    return () => gate.emit('open');
+  };
+
+  const releaseWorker = await hold(/worker\.main-/);
+  const releaseDeferredCode = await hold(deferredCode);
+  const banner = page.locator('[data-progress]');
+  await page.goto('/', { waitUntil: 'commit' });
+  await terrarium.type('ls | grep yaml; kubectl apply -f ./hello.yaml');
+  await expect(terrarium.terminal).toContainText('ls | grep yaml');
+  await expect(banner).toContainText('The cluster is starting');
+
+  releaseWorker();
+  await terrarium.up([]);
+  await expect(banner).toContainText('The cluster is starting');
+
+  releaseDeferredCode();
+  await expect(terrarium.terminal).toContainText('deployment.apps/hello created');
+  await expect(banner).toHaveCount(0);
+
+  await terrarium.type('rm hello.yaml; echo removed-$?');
+  await expect(terrarium.terminal).toContainText('removed-0');
+  await terrarium.type('cat hello.yaml');
+  await expect(terrarium.terminal).toContainText('No such file');
 });

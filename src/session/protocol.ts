@@ -718,8 +718,7 @@ export type ToSession =
 /** A message from a session. */
 export type FromSession =
   | { readonly kind: 'ready'; readonly version: number }
-  /** The download of the worker's deferred code has failed, or has started again. */
-  | { readonly kind: 'download'; readonly hasFailed: boolean }
+  | { readonly kind: 'download'; readonly state: DownloadState }
   | { readonly kind: 'frame'; readonly frame: Frame }
   /**
    * A new run began (start, fork, undo, reset). This is its complete state, which replaces the old
@@ -767,3 +766,6 @@ export type FromSession =
   /** The page generates this message itself when the worker stops responding or recovers. */
   | { readonly kind: 'silence'; readonly isSilent: boolean }
   | { readonly kind: 'crashed'; readonly message: string };
+
+/** Of the worker's deferred code. While it's `awaited`, the cluster stands still. */
+export type DownloadState = 'background' | 'awaited' | 'failed';

@@ -40,18 +40,19 @@ function prefetch(): void {
 
 function startDownload(): void {
   if (download === 'started' || download === 'done') return;
-  if (download === 'failed') send({ kind: 'download', hasFailed: false });
+  if (download === 'failed') send({ kind: 'download', state: 'background' });
   download = 'started';
   loadDeferredCode()
     .then(
       () => {
         download = 'done';
         session.resume();
+        send({ kind: 'download', state: 'background' });
         schedule();
       },
       () => {
         download = 'failed';
-        send({ kind: 'download', hasFailed: true });
+        send({ kind: 'download', state: 'failed' });
       },
     )
     .catch(reportCrash);
@@ -77,6 +78,7 @@ let waiting = false;
 
 function schedule(): void {
   if (isCodeMissing()) prefetch();
+  if (isCodeMissing() && download === 'started') send({ kind: 'download', state: 'awaited' });
   if (waiting || !session.running) return;
   waiting = true;
   // Continue immediately if the last tick used up its budget or a spare world is behind.

@@ -53,7 +53,7 @@ export function Notices({ isInCaption = false }: { readonly isInCaption?: boolea
 function DownloadNotice() {
   const page = usePage();
   const say = useSay();
-  const hasFailed = useNotices((state) => state.hasDownloadFailed);
+  const hasFailed = useNotices((state) => state.download === 'failed');
   const isOutdated = useIsOutdated(hasFailed);
   if (!hasFailed) return null;
   return (

@@ -23,9 +23,17 @@ export function usePastBanner(hasMessage = false) {
   const isReplaying = useRun((run) => run.phase === 'starting' || run.replayed !== undefined);
   // A new cluster starts behind its recorded picture, while the user reads.
   const isHidden = useRun((run) => run.isRecorded) && page.saver.sourceRecord === undefined;
+  const isAwaited = useRun((run) => run.isAwaited);
+  const isDownloading = useNotices(({ download }) => download === 'awaited');
   const hasStopped = useRun((run) => run.phase === 'crashed');
   if (hasStopped) return null;
   if (isReplaying && !isHidden) return <Replaying />;
+  if ((isHidden && isAwaited) || isDownloading)
+    return (
+      <p className={css.past} role="status" data-progress>
+        {say(pageLabels['phase.starting']())}
+      </p>
+    );
   if (hasMessage) return null;
   if (isUnattended)
     return (

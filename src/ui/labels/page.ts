@@ -68,6 +68,7 @@ export const pageLabels = defineTexts('page:', {
   'phase.loadingCourse': 'Loading the lessons…',
   'phase.unsupported':
     "This browser can't run the simulation, because it doesn't support module workers.",
+  'phase.starting': 'The cluster is starting. Your input runs as soon as it’s ready.',
   'phase.replaying': 'Starting the cluster… {{percent}}%',
   'phase.replayingAgain': 'Replaying the run… {{percent}}%',
   'phase.secondsLeft': 'about {{seconds}} s left',

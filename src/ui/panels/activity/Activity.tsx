@@ -21,6 +21,7 @@ export function Activity() {
     useRun(({ phase }) => phase === 'starting') && address.hash.startsWith('#run=');
   const isComing = useStory(({ isComing, openStory }) => isComing && openStory === undefined);
   const isRestoring = useRun((run) => run.isRecorded && canUndo(run));
+  const isAwaited = useRun((run) => run.isRecorded && run.isAwaited);
   const hasStory = useStory(isStepping);
 
   if (isOpeningLink)
@@ -32,6 +33,7 @@ export function Activity() {
     );
 
   if (isEmpty && isRestoring) return <p className={css.notice}>{say(texts.restoring())}</p>;
+  if (isEmpty && isAwaited) return <p className={css.notice}>{say(texts.running())}</p>;
   if (isEmpty && !isBare && !hasStory) return <Welcome />;
 
   return (

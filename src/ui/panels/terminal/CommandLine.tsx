@@ -1,7 +1,7 @@
 // The input line: the prompt, the input, Tab completions and, on phones, suggestions to tap.
 import { useLayoutEffect, useRef, useState, type SyntheticEvent, type KeyboardEvent } from 'react';
 import { useSay } from '../../i18n/say.ts';
-import { interrupt, stop, typeIn } from '../../store/commands/actions.ts';
+import { interrupt, stop, typeIn, writeShownFiles } from '../../store/commands/actions.ts';
 import { placeOf, type TerminalId } from '../../store/terminal/terminal-store.ts';
 import { KeyRow, type Key } from './KeyRow.tsx';
 import {
@@ -107,6 +107,9 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
 
   const completeNow = async () => {
     const from = current();
+    // In the past, writing a file would discard what came later.
+    if (!page.run.state.past) writeShownFiles(page, from.text, terminal);
+
     const completion = await ask(from);
     if (completion === undefined || input.current?.value !== from.text) return;
 

@@ -12,24 +12,27 @@ import { containerProcess } from '../picture/scene-store.ts';
 import type { Accepted } from '../connection/session-client.ts';
 import { offerStoryOf } from '../activity/story-offer.ts';
 import { isLive } from '../player/run-store.ts';
-import { idOf, placeOf, type OpenEdit, type TerminalId } from '../terminal/terminal-store.ts';
+import {
+  browserTerminal,
+  idOf,
+  placeOf,
+  type OpenEdit,
+  type TerminalId,
+} from '../terminal/terminal-store.ts';
 import type { EventId } from '../types.ts';
 import type { MenuEntry } from '#actions/action-kind.ts';
 import type { Action } from '#actions/actions.ts';
 import type { Page } from '../page.ts';
 import { messageOf } from '../errors.ts';
-import { helloPath, nameOf } from '../files/files-store.ts';
 import { showResult } from '../frame/show-panel.ts';
 import { deskLabels } from '../../labels/desk.ts';
 
-/** A command waits for the end of a replay, and so would its echo. Returns what removes this one. */
-function echoDuringReplay(
-  { run, saver, terminal }: Page,
-  command: Command,
-): (() => void) | undefined {
-  const isNewCluster = run.state.isRecorded && saver.sourceRecord === undefined;
-  const isWaiting = run.state.phase === 'starting' || !isLive(run.state);
-  if (!isWaiting || isNewCluster) return undefined;
+/** Shows that a command is waiting for the worker. Returns what to call once it has been answered. */
+function showWaiting({ run, notices, terminal }: Page, command: Command): (() => void) | undefined {
+  const isStarting = run.state.phase === 'starting' || notices.state.download === 'awaited';
+  if (!isStarting && isLive(run.state)) return undefined;
+
+  run.noteAwaited();
   if (command.do !== 'run' && command.do !== 'input') return undefined;
 
   return terminal.showWaitingLine(
@@ -60,7 +63,7 @@ async function send(
   if (tells) page.story.awaitStory();
   else if (hasStory) showResult(page);
 
-  const removeEcho = echoDuringReplay(page, command);
+  const removeEcho = showWaiting(page, command);
   try {
     const accepted = await page.session.command(command, tells);
     // Show the line only after it's accepted, because a command in the past forks the run and the
@@ -91,14 +94,25 @@ function inject(page: Page, command: Command, line?: string): void {
 
 type Attachments = Pick<Command & { readonly do: 'run' }, 'file' | 'mayFetch'>;
 
-/** The first screen shows a file that isn't on the laptop yet. A line that applies it brings it along. */
-function unwrittenExample({ files, can, lesson }: Page, line: string): Attachments {
-  const name = nameOf(helloPath);
-  const isShown = can.showActivity && lesson.state.phase === 'list';
-  const isMissing = isShown && files.state.saved[helloPath] === undefined;
-  if (!isMissing || line.trim() !== `kubectl apply -f ${name}`) return {};
+/** Most lines are kubectl without a file, and their links and figures shouldn't carry one. */
+function mayUseFiles(line: string): boolean {
+  const isKubectl = /^\s*(kubectl|k) /.test(line);
+  return !isKubectl || /\s-R?[fk]|file|\b(cp|kustomize)\b|[<>|;&$`\n]/.test(line);
+}
 
-  return { file: { name, text: files.texts()[helloPath] ?? '' } };
+/**
+ * Examples and new files are open in the editor before they're on the laptop. This writes them
+ * there if `line` could look for them, and returns their names.
+ */
+export function writeShownFiles(page: Page, line: string, terminal: TerminalId): readonly string[] {
+  const { can, lesson, files } = page;
+  const isFreePlay = can.showActivity && lesson.state.phase === 'list';
+  const isAtLaptop = placeOf(terminal).machine === 'laptop' && terminal !== browserTerminal;
+  if (!isFreePlay || !isAtLaptop || !mayUseFiles(line)) return [];
+
+  const unwritten = files.takeUnwritten();
+  if (unwritten.length > 0) page.errors.catch(saveFiles(page, unwritten));
+  return unwritten.map(({ name }) => name);
 }
 
 /**
@@ -112,13 +126,13 @@ export function runLine(
   brought: Attachments = {},
 ): Promise<Accepted | undefined> {
   const place = placeOf(terminal);
-  if (place.machine === 'laptop') brought = { ...unwrittenExample(page, line), ...brought };
+  if (place.machine === 'laptop' && brought.file === undefined) {
+    const written = writeShownFiles(page, line, terminal);
+    const name = findUnsavedIn(line, page.drafts.state);
+    if (name !== undefined && !written.includes(name))
+      page.notices.showProblem(say(deskLabels['files.readsSaved']({ name })));
+  }
 
-  const name =
-    place.machine === 'laptop' && brought.file === undefined
-      ? findUnsavedIn(line, page.drafts.state)
-      : undefined;
-  if (name !== undefined) page.notices.showProblem(say(deskLabels['files.readsSaved']({ name })));
   return send(page, { do: 'run', ...place, line, ...brought });
 }
 

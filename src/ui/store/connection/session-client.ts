@@ -130,7 +130,7 @@ export class SessionClient {
         for (const listener of this.responseListeners) listener(message.id, message.answer);
         break;
       case 'download':
-        this.notices.setDownloadFailed(message.hasFailed);
+        this.notices.showDownload(message.state);
         break;
       case 'silence':
         this.notices.setSilent(message.isSilent);
@@ -225,7 +225,7 @@ export class SessionClient {
   /** Terminates the worker and cancels pending requests. The next `start` creates a new worker. */
   stop(crash: Crash): void {
     this.port?.close();
-    this.notices.setDownloadFailed(false);
+    this.notices.showDownload('background');
     this.connection.cancelPending();
     this.run.stop(crash);
     this.view.showTab('card');

@@ -1,8 +1,9 @@
 // The laptop's files as Files shows them: what is saved there, which tabs are open, and the line to
 // go to. Unsaved text is in drafts.ts.
+import type { HomeFile } from '#actions/command.ts';
 import { home } from '#actions/home.ts';
 import type { Drafts, DraftStore } from './drafts.ts';
-import type { RunStore } from '../player/run-store.ts';
+import { isLive, type RunStore } from '../player/run-store.ts';
 import type { SessionClient } from '../connection/session-client.ts';
 import type { TerminalStore } from '../terminal/terminal-store.ts';
 import { Store } from '../store.ts';
@@ -63,6 +64,8 @@ interface Dependencies {
 export class FilesStore extends Store<FilesState> {
   /** The paths of the files that the user has typed in since their last Apply. */
   readonly unapplied = new Set<string>();
+  /** The paths that have been on the laptop in this run. A file that `rm` removed stays removed. */
+  private readonly written = new Set<string>();
   private readonly drafts: DraftStore;
   private readonly errors: ErrorReporter;
   private readonly saver: ClusterSaver;
@@ -97,6 +100,24 @@ export class FilesStore extends Store<FilesState> {
   /** The absolute paths of the open tabs, in order. */
   tabs(): readonly string[] {
     return tabsOf(this.state, this.drafts.state);
+  }
+
+  /** The open examples and new files that were never on the laptop. The caller must write them. */
+  takeUnwritten(): readonly HomeFile[] {
+    // A run that is still being replayed may have files with the same names.
+    const run = this.run.state;
+    const isNewCluster = run.isRecorded && this.saver.sourceRecord === undefined;
+    if (!isNewCluster && (run.phase !== 'live' || !isLive(run))) return [];
+
+    const { samples, saved } = this.state;
+    const tabs = this.tabs();
+    const paths = (tabs.length > 0 ? tabs : [helloPath]).filter(
+      (path) => path in samples && !(path in saved) && !this.written.has(path),
+    );
+    for (const path of paths) this.written.add(path);
+
+    const texts = this.texts();
+    return paths.map((path) => ({ name: nameOf(path), text: texts[path] ?? '' }));
   }
 
   /** Opens a tab. `sample` is its text if the laptop has no such file. */
@@ -164,6 +185,7 @@ export class FilesStore extends Store<FilesState> {
   /** Rereads the laptop's disk. Drafts that match the saved text are discarded. */
   async refresh(): Promise<void> {
     const saved = (await this.session.query({ query: 'files' })) ?? {};
+    for (const path of Object.keys(saved)) this.written.add(path);
     this.setState({
       saved,
       opened: [...new Set([...this.state.opened, ...Object.keys(this.drafts.state)])],
@@ -186,6 +208,7 @@ export class FilesStore extends Store<FilesState> {
    * Refreshes after each input, finished command or editor change.
    */
   private refreshOnChange(): void {
+    this.session.onRestart(() => this.written.clear());
     // A saved cluster or a link opens with the file that was last applied to it.
     this.session.onRestart(({ inputs }) => {
       const applied = inputs

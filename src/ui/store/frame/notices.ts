@@ -6,6 +6,7 @@ import { release as ownRelease } from '#session/links/release.ts';
 import type { Address } from '../start/address.ts';
 import { findRelease } from '../start/releases.ts';
 import { Store } from '../store.ts';
+import type { DownloadState } from '#session/protocol.ts';
 
 /** A short message that is shown in a corner and announced by screen readers. */
 interface Message {
@@ -59,8 +60,7 @@ export interface NoticeState {
   readonly question: (Question & { readonly answer: (isYes: boolean) => void }) | undefined;
   /** Whether the worker has been unresponsive for a long time. */
   readonly isSilent: boolean;
-  /** Whether the worker failed to download its deferred code. */
-  readonly hasDownloadFailed: boolean;
+  readonly download: DownloadState;
   /** At most three, newest last. */
   readonly messages: readonly Message[];
   readonly link: LinkNotice | undefined;
@@ -84,7 +84,7 @@ export class NoticeStore extends Store<NoticeState> {
     super({
       question: undefined,
       isSilent: false,
-      hasDownloadFailed: false,
+      download: 'background',
       messages: [],
       link: undefined,
       copyOffer: undefined,
@@ -135,8 +135,8 @@ export class NoticeStore extends Store<NoticeState> {
     this.setState({ isSilent });
   }
 
-  setDownloadFailed(hasDownloadFailed: boolean): void {
-    this.setState({ hasDownloadFailed });
+  showDownload(download: DownloadState): void {
+    this.setState({ download });
   }
 
   dismiss(id: number): void {

@@ -23,6 +23,8 @@ export interface RunState {
    * The scene was recorded by the build or an earlier visit, and the worker is still catching up.
    */
   readonly isRecorded: boolean;
+  /** The user has given a command that the worker wasn't ready for. */
+  readonly isAwaited: boolean;
   /** The replay's progress, from 0 to 1. */
   readonly replayed: number | undefined;
   /** The estimated real time remaining in the replay, once it's known. */
@@ -58,6 +60,7 @@ const fresh: RunState = {
   phase: 'starting',
   run: undefined,
   isRecorded: false,
+  isAwaited: false,
   replayed: undefined,
   replayLeftMs: undefined,
   playhead: livePlayhead,
@@ -146,6 +149,10 @@ export class RunStore extends Store<RunState> {
   /** Records that this browser cannot start the worker. */
   markUnsupported(): void {
     this.setState({ phase: 'unsupported' });
+  }
+
+  noteAwaited(): void {
+    this.setState({ isAwaited: true });
   }
 
   /** Increments the number of commands that can be undone. */
