@@ -9,8 +9,8 @@ export const offlinePlugin = () =>
     manifest: {
       name: 'Terrarium',
       short_name: 'Terrarium',
-      theme_color: '#f1f2ec',
-      background_color: '#f1f2ec',
+      theme_color: '#f5f6f2',
+      background_color: '#f5f6f2',
       icons: [{ src: 'icon.png', sizes: '512x512', type: 'image/png' }],
     },
     workbox: {

@@ -17,6 +17,8 @@ export interface Fact {
   readonly text: Sentence;
   readonly tone?: 'title' | 'good' | 'warn' | 'bad' | undefined;
   readonly icon?: 'container' | 'config' | 'secret' | 'volume' | 'policy' | undefined;
+  /** Gives the text the color of this version. */
+  readonly version?: string | undefined;
   /** Drawn below the text. */
   readonly bar?: readonly Segment[] | undefined;
 }

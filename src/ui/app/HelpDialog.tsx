@@ -28,6 +28,7 @@ const keys = [
 ] as const;
 
 const looks = [
+  'owner',
   'outlined',
   'dashed',
   'gray',
@@ -37,7 +38,6 @@ const looks = [
   'amber',
   'dotted',
   'service',
-  'owner',
 ] as const;
 
 export function HelpDialog() {

@@ -3,34 +3,23 @@
 import type { ReactNode } from 'react';
 
 const shapes: Readonly<Record<string, ReactNode>> = {
-  'kube-apiserver': (
-    <>
-      <path d="M2 6.5 8 2.7l6 3.8M3.2 6.500v5M6.4 6.500v5M9.6 6.500v5M12.8 6.500v5M2 13.500h12" />
-    </>
-  ),
+  'kube-apiserver': <path d="M2 5h11M10.5 2.5 13 5l-2.5 2.5M14 11H3M5.5 8.5 3 11l2.5 2.5" />,
   etcd: (
     <>
       <ellipse cx="8" cy="3.8" rx="5" ry="2" />
       <path d="M3 3.800v8.400c0 1.1 2.2 2 5 2s5-.9 5-2V3.800M3 8c0 1.1 2.2 2 5 2s5-.9 5-2" />
     </>
   ),
-  'kube-scheduler': (
-    <>
-      <rect x="2.5" y="2.5" width="4.5" height="4.5" rx="1" />
-      <rect x="9" y="9" width="4.5" height="4.5" rx="1" />
-      <path d="M9 4.750h2.250v2.500M4.750 9v2.250h2.5" />
-    </>
-  ),
-  'kube-controller-manager': (
-    <>
-      <path d="M13 8a5 5 0 0 1-8.8 3.200M3 8a5 5 0 0 1 8.8-3.2" />
-      <path d="M12.2 2v3h-3M3.8 14v-3h3" />
-    </>
-  ),
+  'kube-scheduler': <path d="M8 2v11M3 13V7h10v6" />,
+  'kube-controller-manager': <path d="M13.5 8a5.5 5.5 0 1 1-2-4.2M12 1v3.2H8.8" />,
+  kubectl: <path d="M2.5 4 7 8l-4.5 4M8.5 12.5H14" />,
   kubelet: <path d="M1.5 8.500h3l2-5 3 9 2-4h3" />,
   'kube-proxy': <path d="M2 8h4l3.500-4H14M6 8l3.500 4H14" />,
-  containerd: <path d="M8 2l5.200 3v6L8 14l-5.200-3V5zM2.800 5 8 8l5.200-3M8 8v6" />,
+  containerd: <path d="M2 4h12v8H2zM5.5 6.5v3M8 6.5v3M10.5 6.5v3" />,
+  pod: <path d="M8 1.5 14 4.7v6.6L8 14.5 2 11.3V4.7ZM2 4.7 8 8l6-3.3M8 8v6.5" />,
 };
+
+export const hasPictogram = (name: string): boolean => Object.hasOwn(shapes, name);
 
 export function Pictogram({ of, size = 16 }: { readonly of: string; readonly size?: number }) {
   return (
@@ -40,7 +29,7 @@ export function Pictogram({ of, size = 16 }: { readonly of: string; readonly siz
       viewBox="0 0 16 16"
       fill="none"
       stroke="currentColor"
-      strokeWidth="1.3"
+      strokeWidth="1.6"
       strokeLinecap="round"
       strokeLinejoin="round"
       aria-hidden="true"

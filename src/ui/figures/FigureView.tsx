@@ -94,7 +94,7 @@ function hostOf(player: FigurePlayer): CloseUpHost {
   };
 
   const host: { -readonly [Key in keyof CloseUpHost]: CloseUpHost[Key] } = {
-    colorOf: ({ namespace }) => (namespace === 'kube-system' ? 'text-faint' : 'owner-0'),
+    colorOf: ({ namespace }) => (namespace === 'kube-system' ? 'owner-system' : 'owner-0'),
   };
   if ('pressMachine' in figure)
     host.pressMachine = (machine) => withModel((model) => figure.pressMachine?.(machine, model));

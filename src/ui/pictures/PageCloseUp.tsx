@@ -7,7 +7,7 @@ import { Part } from '../design/Part.tsx';
 import { useAnswer } from '../store/connection/use-answer.ts';
 import { usePage, useStory } from '../store/use-page.ts';
 import type { CloseUpHost } from './closeups/context.ts';
-import { ownerColor } from './map/machines/looks.ts';
+import { isOld, ownerColor } from './map/machines/looks.ts';
 import { tell } from '../store/activity/story-navigation.ts';
 
 const CloseUpView = onDemand(async () => (await import('./closeups/CloseUpView.tsx')).default);
@@ -41,6 +41,7 @@ export function PageCloseUp({
         const root = page.story.state.openStory?.story.root;
         if (root !== undefined) tell(page, root, step);
       },
+      isOld: (pod) => isOld(pod, page.apps.state.spaces),
       colorOf({ key }) {
         const pod = page.scene.state.podsByElementId.get(podElementId(key));
         return pod === undefined ? 'cold' : ownerColor(page, pod);

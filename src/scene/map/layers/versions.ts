@@ -8,7 +8,7 @@ export const versions: Layer = {
 
   node({ object: { status } }) {
     const version = status?.nodeInfo?.kubeletVersion;
-    return version ? [quote(`kubelet ${version}`)] : [];
+    return version ? [quote(`kubelet ${version}`, { version })] : [];
   },
 
   pod({ object: { spec } }) {

@@ -30,6 +30,7 @@ import {
 } from './words.ts';
 import { usePage } from '../../store/use-page.ts';
 import { appsLabels } from '../../labels/apps.ts';
+import { colored } from '../../design/colored.ts';
 import css from './apps.module.css';
 
 interface CardProps {
@@ -59,7 +60,7 @@ export function CardView({ detail, ...props }: CompactProps & { readonly detail:
       data-light={light === 'dim' && holdsLight ? 'holds' : light}
       data-detail={detail}
       data-tone={toneOf(card)}
-      style={{ '--owner': `var(--${color})` } as React.CSSProperties}
+      style={colored(color)}
     >
       {card.fence !== undefined && <FenceView fence={card.fence} width={width} />}
       {badges.length > 0 && (

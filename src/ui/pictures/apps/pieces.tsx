@@ -12,6 +12,8 @@ import { chipWord, pillWords, podEnding, podWord } from './words.ts';
 import { useApps, usePage, useScene } from '../../store/use-page.ts';
 import { failedPercent, recentStatus } from '#scene/diagnosis/visitors.ts';
 import { appsLabels } from '../../labels/apps.ts';
+import { podLook } from '#scene/view/pod-look.ts';
+import { uiLabels } from '../../labels/ui.ts';
 import css from './apps.module.css';
 
 /**
@@ -92,8 +94,10 @@ interface PodProps {
 export function PodView({ pod, card, set, tileWidth, style }: PodProps) {
   const page = usePage();
   const say = useSay();
-  const isLost = useScene((scene) => scene.machines.get(pod.node)?.on === false);
-  const Sign = isLost ? undefined : { ready: Check, done: Check, failing: X }[pod.mark as string];
+  const look = useScene(({ pods }) => podLook({ ...pods.get(pod.id), mark: pod.mark }));
+  const word =
+    look === 'down' ? say(uiLabels['pod.mark.down']()) : podWord(say, { ...pod, mark: look });
+  const Sign = { ready: Check, done: Check, failing: X }[look as string];
   const isRoomy = (tileWidth ?? 0) >= tile.width - 10;
   return (
     <button
@@ -103,14 +107,15 @@ export function PodView({ pod, card, set, tileWidth, style }: PodProps) {
       {...useMarked(pod)}
       data-mark={pod.mark}
       data-node={pod.node}
-      data-lost={isLost}
+      data-pod-look={look}
       data-age={set.age}
+      data-old={set.age === 'old'}
       style={style}
       aria-label={say(
         appsLabels['pod.label']({
           name: pod.ref.slice('Pod/'.length),
           status: pod.status,
-          word: podWord(say, pod),
+          word,
         }),
       )}
       onDoubleClick={() =>
@@ -119,7 +124,7 @@ export function PodView({ pod, card, set, tileWidth, style }: PodProps) {
       }
     >
       {tileWidth !== undefined && <b>{podEnding(pod, card) || 'Pod'}</b>}
-      {isRoomy && <small>{podWord(say, pod)}</small>}
+      {isRoomy && <small>{word}</small>}
       {Sign !== undefined && (tileWidth !== undefined || pod.mark === 'failing') && (
         <Sign size={12} strokeWidth={3} aria-hidden="true" />
       )}

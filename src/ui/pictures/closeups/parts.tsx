@@ -6,6 +6,7 @@ import { defineTexts } from '#actions/text.ts';
 import type { PodTile } from '#scene/closeups/pod-tile.ts';
 import { useSay } from '../../i18n/say.ts';
 import { HostContext } from './context.ts';
+import { colored } from '../../design/colored.ts';
 import css from './parts.module.css';
 
 export const commonTexts = defineTexts('closeup', {
@@ -52,10 +53,10 @@ export function Mark({ state }: { readonly state: MarkState }) {
   );
 }
 
-/** Sets `--pod`, the color of the pod's workload. */
+/** The colors of the pod's workload. */
 export function usePodColor(pod: PodTile | undefined): CSSProperties {
   const { colorOf } = use(HostContext);
-  return { '--pod': `var(--${(pod && colorOf?.(pod)) ?? 'owner-0'})` } as CSSProperties;
+  return colored((pod && colorOf?.(pod)) ?? 'owner-0');
 }
 
 interface PressableProps {
@@ -74,12 +75,14 @@ export function Pressable({ onPress, ...props }: PressableProps) {
 
 /** A pod, styled as it is on the map. `note` appears to its right. */
 export function PodChip({ pod, note }: { readonly pod: PodTile; readonly note?: ReactNode }) {
-  const { pressPod } = use(HostContext);
+  const { pressPod, isOld } = use(HostContext);
   return (
     <Pressable
       className={css.pod}
       style={usePodColor(pod)}
       data-state={pod.state}
+      data-pod-look={pod.state === 'dead' ? 'down' : pod.state}
+      data-old={isOld?.(pod)}
       data-pod={pod.key}
       onPress={pressPod && (() => pressPod(pod))}
     >

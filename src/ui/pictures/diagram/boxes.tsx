@@ -4,7 +4,10 @@ import type { Box, Spoke, Words } from '#scene/overview/model.ts';
 import { useSay } from '../../i18n/say.ts';
 import { usePage } from '../../store/use-page.ts';
 import { Breakable, Pressable } from '../closeups/parts.tsx';
-import { ownerColor } from '../map/machines/looks.ts';
+import { isOld, ownerColor } from '../map/machines/looks.ts';
+import { colored } from '../../design/colored.ts';
+import { hasPictogram, Pictogram } from '../../design/pictograms.tsx';
+import { podLook } from '#scene/view/pod-look.ts';
 import css from './diagram.module.css';
 
 export function useWords(): (words: Words | undefined) => string {
@@ -12,12 +15,12 @@ export function useWords(): (words: Words | undefined) => string {
   return (words = '') => (typeof words === 'string' ? words : say(words));
 }
 
-/** Returns a function that sets `--color` to a pod's color, or to gray. */
+/** Returns a function that gives an element a pod's colors, or gray. */
 export function useColor(): (pod: string | undefined) => CSSProperties {
   const page = usePage();
   return (id = '') => {
     const pod = page.scene.state.pods.get(id);
-    return { '--color': `var(--${pod ? ownerColor(page, pod) : 'wire'})` } as CSSProperties;
+    return colored(pod ? ownerColor(page, pod) : 'cold');
   };
 }
 
@@ -30,17 +33,23 @@ export function BoxView({
 }) {
   const words = useWords();
   const colorOf = useColor();
-  const { view } = usePage();
+  const { view, scene, apps } = usePage();
   const { label, note, look, pod, id } = box;
+  const isPod = className === css.box && id === pod && look !== 'accent';
+  const record = isPod ? scene.state.pods.get(id ?? '') : undefined;
+  const program = /^process:[^/]+\/([^/]+)/.exec(id ?? '')?.[1] ?? '';
 
   return (
     <Pressable
       className={className}
       style={colorOf(pod)}
       data-look={look}
+      data-pod-look={record && podLook(record)}
+      data-old={record && isOld(record, apps.state.spaces)}
       onPress={id === undefined ? undefined : () => view.select(id)}
     >
       <b>
+        {hasPictogram(program) && <Pictogram of={program} size={13} />}
         <Breakable text={words(label)} />
       </b>{' '}
       {note && <span>{words(note)}</span>}

@@ -36,6 +36,15 @@ function rect(
   return `<rect x="${round(x - grow)}" y="${round(y - grow)}" ${size} rx="${round(Math.max(0, radius + grow))}" ${paint}/>`;
 }
 
+/** The sharp shadow below a Ready pod. */
+function traceLip(box: DOMRect, radius: number, style: CSSStyleDeclaration, zoom: number): string {
+  const [, color, drop] = /^(\w+\([^)]*\)) 0px ([1-9])px 0px 0px$/.exec(style.boxShadow) ?? [];
+  if (color === undefined) return '';
+
+  const lowered = new DOMRect(box.x, box.y + Number(drop) * zoom, box.width, box.height);
+  return rect(lowered, radius, 0, `fill="${hexColor(color)}"`);
+}
+
 function traceBox(box: DOMRect, style: CSSStyleDeclaration, zoom: number): string {
   const radius = Math.min(
     parseFloat(style.borderTopLeftRadius) * zoom,
@@ -45,7 +54,7 @@ function traceBox(box: DOMRect, style: CSSStyleDeclaration, zoom: number): strin
   const [, ringColor, ringWidth] =
     /^(\w+\([^)]*\)) 0px 0px 0px ([\d.]+)px(?! inset)/.exec(style.boxShadow) ?? [];
   const spread = Number(ringWidth) * zoom;
-  const ring =
+  const outline =
     ringColor === undefined
       ? ''
       : rect(
@@ -54,6 +63,7 @@ function traceBox(box: DOMRect, style: CSSStyleDeclaration, zoom: number): strin
           spread / 2,
           `fill="none" stroke="${hexColor(ringColor)}" stroke-width="${round(spread)}"`,
         );
+  const ring = outline + traceLip(box, radius, style, zoom);
   const fill = hexColor(style.backgroundColor);
   const border = parseFloat(style.borderTopWidth) * zoom;
   const left = parseFloat(style.borderLeftWidth) * zoom;
@@ -64,7 +74,8 @@ function traceBox(box: DOMRect, style: CSSStyleDeclaration, zoom: number): strin
       0,
       `fill="${hexColor(style.borderLeftColor)}"`,
     );
-  if (border === 0) return fill === 'none' ? ring : ring + rect(box, radius, 0, `fill="${fill}"`);
+  if (border === 0 || hexColor(style.borderTopColor) === 'none')
+    return fill === 'none' ? ring : ring + rect(box, radius, 0, `fill="${fill}"`);
   if (parseFloat(style.borderBottomWidth) === 0)
     return (
       ring +

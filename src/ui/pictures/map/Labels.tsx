@@ -1,7 +1,7 @@
 // What is outside the machines and the rows: the control plane's labels, the map's own buttons, and
 // the visitors' line.
 import { lazy, useState } from 'react';
-import { ChevronDown, ChevronRight, Plus } from 'lucide-react';
+import { ChevronDown, ChevronRight, Plus, Users } from 'lucide-react';
 import { useShallow } from 'zustand/shallow';
 import type { Sentence } from '#actions/text.ts';
 import { nowYou } from '#lesson/lesson.ts';
@@ -32,6 +32,7 @@ import { Texts } from './rows/Texts.tsx';
 import { headings, notes } from './texts.ts';
 import { useLanguage } from '../../i18n/set-up.ts';
 import { uiLabels } from '../../labels/ui.ts';
+import { useAppClient } from './light.ts';
 import css from './map.module.css';
 import rowsCss from './rows/rows.module.css';
 
@@ -253,7 +254,7 @@ export function Labels({ content, isQuiet }: LabelsProps) {
           className={css.heading}
           style={styleOf(rect)}
           data-row={row}
-          data-wide={rect.w >= 170}
+          data-wide={rect.w >= 160}
         >
           <b>{say(headings[row === 'loops' && rect.w < 84 ? 'loopsShort' : row]())}</b>
           <RowNote rows={[row]} />
@@ -308,11 +309,11 @@ const maxNameLength = 10;
 
 /** The line's label, and the x at which the line starts after it. */
 function visitorsLabel(name: string | undefined, isShop: boolean) {
-  if (isShop) return { label: headings.shopVisitors(), start: 160 };
-  if (name === undefined) return { label: headings.visitors(), start: 140 };
+  if (isShop) return { label: headings.shopVisitors(), start: 178 };
+  if (name === undefined) return { label: headings.visitors(), start: 150 };
 
   const short = name.length > maxNameLength ? `${name.slice(0, maxNameLength - 1)}…` : name;
-  return { label: headings.visitorsOf({ name: short }), start: 132 + measure(short, true) };
+  return { label: headings.visitorsOf({ name: short }), start: 150 + measure(short, true) };
 }
 
 /** Visitors enter through any node that is on. Their Ingress or cloud load balancer sits on their line. */
@@ -365,11 +366,13 @@ function Visitors({ y, content }: { readonly y: number; readonly content: MapCon
           data-light={light}
           data-aside={isNamed && percent === 0}
         >
+          <Users size={14} aria-hidden="true" />
           <b>{say(label)}</b>
           {percent !== undefined && (
             <span data-bad={percent + earlier > 0 || code >= 400}>{say(outcome)}</span>
           )}
         </button>
+        <AppClient />
         {machines.has(cloudBalancer) && (
           <button
             type="button"
@@ -387,6 +390,18 @@ function Visitors({ y, content }: { readonly y: number; readonly content: MapCon
         )}
       </div>
     </>
+  );
+}
+
+function AppClient() {
+  const client = useAppClient();
+  const light = useElementLight('machine:laptop', 'machine:laptop');
+  if (client === undefined) return null;
+
+  return (
+    <b className={css.entrance} translate="no" data-app-client data-light={light}>
+      {client}
+    </b>
   );
 }
 

@@ -1,7 +1,7 @@
 // Finds the elements that a story step mentions.
 import { useCallback, useSyncExternalStore } from 'react';
 import type { ElementId } from '#scene/story/story.ts';
-import { usePage, useLight, useView } from '../../store/use-page.ts';
+import { usePage, useLight, useStory, useView } from '../../store/use-page.ts';
 
 const machineOfElement = (elementId: ElementId): string =>
   /^(?:machine|part):([^/]+)/.exec(elementId)?.[1] ?? '';
@@ -50,4 +50,23 @@ export function useIsOnWay(machine: string, name: string): boolean {
       (place) => place.machine === machine && [name, `${name}-${machine}`].includes(place.process),
     ),
   );
+}
+
+/**
+ * The laptop's program, such as `curl`, while a story follows its request to an app. That request
+ * starts on the visitors' line, because kubectl's place is wired to the API.
+ */
+export function useAppClient(): string | undefined {
+  return useStory(({ openStory }) => {
+    const client = /^(curl|wget) /.exec(openStory?.story.line ?? '')?.[1];
+    if (openStory === undefined || client === undefined) return undefined;
+
+    const { steps } = openStory.story;
+    const isFromLaptop = steps.some(({ highlighted }) => highlighted.includes('machine:laptop'));
+    const callsApi = steps
+      .flatMap(({ arrows }) => arrows)
+      .some(({ from, to }) => from === 'machine:laptop' && to.endsWith('/kube-apiserver'));
+
+    return isFromLaptop && !callsApi ? client : undefined;
+  });
 }

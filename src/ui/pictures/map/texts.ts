@@ -62,6 +62,15 @@ export const notes = defineTexts('map.note', {
   log: 'Log entry {{index}}, committed up to {{commit}}',
 });
 
+/** What a pod that isn't Ready says, by its look. */
+export const podWords = defineTexts('map.pod', {
+  creating: 'starting',
+  running: 'not ready',
+  terminating: 'stopping',
+  done: 'done',
+  down: 'down',
+});
+
 export const roles = defineTexts('map.raft', {
   leader: 'leader',
   follower: 'follower',

@@ -3,7 +3,7 @@
 import type { RecordedFrame, Recording } from '#scripted/script.ts';
 import type { Call } from '#scene/causes/call.ts';
 import { noFocus, shows } from '#scene/map/focus.ts';
-import { componentElementId, podElementId, type ElementId } from '#scene/story/story.ts';
+import { componentElementId, type ElementId } from '#scene/story/story.ts';
 import { sayIn, type Say } from '../../i18n/say.ts';
 import { elementIdOfPod, SceneStore, type SceneState } from '../../store/picture/scene-store.ts';
 import { isSystem } from '../../store/picture/system-pods.ts';
@@ -18,6 +18,7 @@ import { strayProcessesOf, strayRowOf } from '../map/content/stray-pods.ts';
 import { failingMachines, hasVisitors } from '../map/content/use-content.ts';
 import { measure } from '../map/layout/wrap.ts';
 import { placeNotes, type FigurePlan, type Shot } from './shot.ts';
+import { timedPodsOf } from '../map/content/timers.ts';
 
 export interface PlacedRequest {
   /** In CSS pixels, from the top left of the map. */
@@ -44,6 +45,7 @@ const columnWidth = 166;
 /** More rows than this scroll. */
 const maxMapHeight = 900;
 const leastRowsHeight = 44;
+const roomyPodHeight = 32;
 /** Room below the nodes, for a request from outside. */
 const entranceHeight = 22;
 
@@ -55,9 +57,6 @@ function contentOf(
   const wanted = focus.narrowed?.rows;
   const rows = rowsOf([...scene.podsByNode.values()].flat(), scene.objects.values()).filter(
     (row) => wanted?.includes(row.elementId) ?? (!isSystem(row) || shows(focus, 'agents')),
-  );
-  const timed = [...scene.waits.values()].flatMap(
-    ({ subject }) => scene.podsByElementId.get(podElementId(subject))?.id ?? [],
   );
   // Visitors of a namespace that is left out would point at nothing.
   const targets = [...scene.traffic.values()].map(
@@ -75,7 +74,7 @@ function contentOf(
     details,
     involvedMachines: failingMachines(scene),
     involvedPods: new Set(),
-    timedPods: new Set(timed),
+    timedPods: new Set(timedPodsOf(scene)),
     outside: [],
     demo: undefined,
     reservesRow: false,
@@ -129,6 +128,7 @@ function fitFor(contents: readonly MapContent[], width: number): Fit {
     return Math.max(columns.length, boxes.length - columns.length);
   });
 
+  const hasFewRows = contents.every(({ rows }) => rows.filter((row) => !isSystem(row)).length <= 4);
   const wanted = plain.side + Math.max(2, ...columnCounts) * columnWidth;
   const zoom = clamp(Math.floor((20 * width) / wanted) / 20, 1, maxZoom);
   return {
@@ -136,6 +136,7 @@ function fitFor(contents: readonly MapContent[], width: number): Fit {
     zoom,
     side: sideAt(width / zoom + 100 * (zoom - 1)),
     minRowsHeight: leastRowsHeight,
+    ...(hasFewRows && { podHeight: roomyPodHeight }),
   };
 }
 

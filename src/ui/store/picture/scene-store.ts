@@ -178,6 +178,7 @@ export class SceneStore extends Store<SceneState> {
   private readonly byNode = new Map<string, Map<string, PodRecord>>();
   private readonly byMachine = new Map<string, Map<string, ProcessRecord>>();
   private readonly colors = new Map<string, number>();
+  private readonly versions: string[] = [];
 
   constructor() {
     super(emptyScene(0));
@@ -296,6 +297,12 @@ export class SceneStore extends Store<SceneState> {
     const number = this.colors.get(key) ?? Math.max(-1, ...this.colors.values()) + 1;
     this.colors.set(key, number);
     return `owner-${number % ownerColors}`;
+  }
+
+  /** Likewise for the Versions layer, where each version of anything takes the next color. */
+  versionColor(version: string): string {
+    if (!this.versions.includes(version)) this.versions.push(version);
+    return `owner-${this.versions.indexOf(version) % ownerColors}`;
   }
 
   /**

@@ -7,7 +7,7 @@ const rules = `
 [hidden] { display: none !important; }
 [data-theme] {
   --text: #17211c; --soft: #51605a; --accent: #4a3fd0; --on-accent: #fff; --bad: #b3361b;
-  --raised: #fff; --desk: #f1f2ec; --line: #c3cbc0;
+  --raised: #fff; --desk: #f5f6f2; --line: #c3cbc0;
   color: var(--text); color-scheme: light; font: 14px/1.5 system-ui, sans-serif;
 }
 [data-theme=dark] {

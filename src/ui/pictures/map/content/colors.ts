@@ -1,15 +1,20 @@
-// Each workload has one color, in its row and wherever else it appears.
+// Each workload has one color, in its row and wherever else it appears. These are names for `colored`.
+import type { PodRecord } from '#scene/history/records.ts';
 import type { Page } from '../../../store/page.ts';
 import { isSystem } from '../../../store/picture/system-pods.ts';
 import type { Row } from './rows.ts';
 
-/** A CSS value. */
 export function colorOfWorkload(page: Page, workload: Pick<Row, 'namespace' | 'name'>): string {
   const { namespace, name } = workload;
-  return `var(--${isSystem(workload) ? 'owner-system' : page.scene.workloadColor(namespace, name)})`;
+  return isSystem(workload) ? 'owner-system' : page.scene.workloadColor(namespace, name);
 }
 
-export const colorOf = (page: Page, row: Row): string =>
-  row.kind === 'workload' ? colorOfWorkload(page, row) : 'var(--cold)';
+/** A pod without an owner is a workload of its own. */
+export function colorOf(page: Page, row: Row, pod?: PodRecord): string {
+  if (row.kind === 'workload') return colorOfWorkload(page, row);
+  return row.kind === 'unowned' && pod !== undefined ? colorOfWorkload(page, pod) : 'cold';
+}
 
-export const colored = (color: string) => ({ '--owner': color }) as React.CSSProperties;
+/** On the Versions layer, pods have the same color if they run the same images. */
+export const colorOfImages = ({ scene }: Page, { containers }: PodRecord): string =>
+  scene.versionColor(containers.map(({ image }) => image).join());

@@ -39,6 +39,8 @@ export type Form = 'roomy' | 'compact' | 'folded';
 export interface Fit {
   readonly controlPlane: Form;
   readonly agents: Exclude<Form, 'folded'>;
+  /** The height of a closed row's pods, if there is room for more than the compact one. */
+  readonly podHeight?: number | undefined;
   /** What a very low pane leaves out, so that pods are in view. */
   readonly omits?: 'lane' | 'lane-and-agents';
   /** Whether the demo shop and the add-ons are one line each. */

@@ -6,6 +6,7 @@ import type { ElementId } from '#scene/story/story.ts';
 import { append, parseRef } from '#scene/view/catalog.ts';
 import { isComponentPod } from '../../../store/picture/scene-store.ts';
 import { workloadKinds } from '../../../store/picture/scene-store.ts';
+import { countReady, podLook } from '#scene/view/pod-look.ts';
 
 /** One or more Services with the same endpoints, drawn as one line. */
 export interface ServiceLine {
@@ -49,9 +50,6 @@ export interface Row {
   /** The diagnosis says that it's broken, even if its pods only seem to be waiting. */
   readonly hasProblem?: boolean;
 }
-
-const countReady = (pods: readonly PodRecord[]) =>
-  pods.filter(({ mark }) => mark === 'ready').length;
 
 export function createRow(kind: Row['kind'], id: string, fields: Partial<Row> = {}): Row {
   const { pods = [] } = fields;
@@ -278,6 +276,8 @@ export function isFailing({ pods, ready, desired = 0, object, hasProblem }: Row)
 
   return (
     pods.slice(since + 1).some(({ mark }) => mark === 'failing') ||
-    (ready === 0 && desired > 0 && pods.some(({ mark }) => mark === 'running'))
+    (ready === 0 &&
+      desired > 0 &&
+      pods.map(podLook).some((look) => look === 'running' || look === 'down'))
   );
 }

@@ -4,7 +4,7 @@ import { shallow, useShallow } from 'zustand/shallow';
 
 import { cloudBalancer } from '#scene/history/well-known.ts';
 import { controlPlaneId, namespaceId, type Focus } from '#scene/map/focus.ts';
-import { objectElementId, podElementId, type ElementId } from '#scene/story/story.ts';
+import { objectElementId, type ElementId } from '#scene/story/story.ts';
 import { demoNamespace } from '#scene/view/subject.ts';
 import { say } from '../../../i18n/say.ts';
 import { partsTaught } from '../../../store/lesson/lesson-state.ts';
@@ -19,6 +19,8 @@ import { machineOfElement } from '../motion/routes.ts';
 import { rowsOf, withComing, type Row } from './rows.ts';
 import { strayProcessesOf, strayRowOf } from './stray-pods.ts';
 import { useLanguage } from '../../../i18n/set-up.ts';
+import { timedPodsOf } from './timers.ts';
+import { useAppClient } from '../light.ts';
 
 /** The same array for as long as its items are the same, so that the map isn't laid out again. */
 function useSame(items: readonly string[]): readonly string[] {
@@ -141,10 +143,9 @@ export function useMapContent(isQuiet: boolean): MapContent {
   const acting = useStory(({ motion }) => motion?.hop?.acting);
   const needed = useLesson((state) => state.machines);
   const failing = useScene(useShallow(failingMachines));
-  const timed = useScene(
-    useShallow(({ waits }) => [...waits.values()].map(({ subject }) => subject)),
-  );
-  const sends = useScene(hasVisitors);
+  const timed = useScene(useShallow(timedPodsOf));
+  const appClient = useAppClient();
+  const sends = useScene(hasVisitors) || appClient !== undefined;
   const isDemo = useScene((state) => rankScene(state).demo !== 'absent');
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
 
@@ -186,7 +187,7 @@ export function useMapContent(isQuiet: boolean): MapContent {
         ...(mayShare ? hostsByRank(rows, scene.state) : []),
       ],
       involvedPods: new Set(systemPods),
-      timedPods: new Set(podsOf(timed.map(podElementId)).map(({ id }) => id)),
+      timedPods: new Set(timed),
       outside,
       demo: isDemo ? demoNamespace : undefined,
       reservesRow: isDemo && can.saveWork && isUntouched,
@@ -195,7 +196,7 @@ export function useMapContent(isQuiet: boolean): MapContent {
       canAddWorker: can.runCommands && !isQuiet && !isInLesson && isOwnCluster,
       say,
     };
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- `podsOf` changes with `rows`, and `say` with `language`.
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- `scene.state` changes with `rows`, and `say` with `language`.
   }, [
     rows,
     machines,

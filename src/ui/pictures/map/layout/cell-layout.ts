@@ -7,6 +7,8 @@ import { bottom, clamp, right, type Rect } from './geometry.ts';
 import type { PodMark, Timer } from './plan.ts';
 import type { Row } from '../content/rows.ts';
 import { heightOfTexts, lineHeight, measure, wrap, wrapFacts } from './wrap.ts';
+import { podLook } from '#scene/view/pod-look.ts';
+import { podWords } from '../texts.ts';
 
 /** Its height follows from what it holds. */
 export type Area = Omit<Rect, 'h'>;
@@ -31,6 +33,8 @@ const namePadding = 26;
 const readyWidth = 24;
 const timerWidths = { words: 104, time: 42 };
 const minCardWidth = 128;
+/** A pod is this wide if it has the room, and wider only for a long name. */
+const usualWidth = 150;
 export const maxCardLines = 3;
 /** Enough for `Terminating`, the longest status that has no parts to break between. */
 const minStatusWidth = 76;
@@ -119,18 +123,15 @@ function placeNamed(
   pods: readonly PodRecord[],
   area: Area,
   perLine: number,
+  h = podHeight,
 ): readonly PodMark[] {
   const longest = Math.max(...row.pods.map((pod) => namesOf(pod).width));
-  const hasStatus = perLine > 1 && failingOf(row.pods).length > 0;
-  const w = Math.min(
-    clamp(longest + 34, hasStatus ? minCardWidth : 72, 200),
-    (area.w + gap) / perLine - gap,
-  );
+  const w = Math.min(clamp(longest + 34, usualWidth, 200), (area.w + gap) / perLine - gap);
 
   return pods.map((pod, at) => {
     const x = area.x + (at % perLine) * (w + gap);
-    const y = area.y + Math.floor(at / perLine) * (podHeight + lineGap);
-    return markOf(pod, row, 'named', { x, y, w, h: podHeight });
+    const y = area.y + Math.floor(at / perLine) * (h + lineGap);
+    return markOf(pod, row, 'named', { x, y, w, h });
   });
 }
 
@@ -138,7 +139,7 @@ const below = (area: Area, marks: readonly Rect[]): Area =>
   marks.length === 0 ? area : { ...area, y: bottomOfAll(marks, area.y) + lineGap };
 
 export const failingOf = (pods: readonly PodRecord[]) =>
-  pods.filter(({ mark }) => mark === 'failing');
+  pods.filter((pod) => podLook(pod) === 'failing');
 
 /** If the names need more lines than this, the pods are squares. */
 function placeSmall(row: Row, pods: readonly PodRecord[], area: Area, maxLines: number) {
@@ -152,7 +153,8 @@ function placeSmall(row: Row, pods: readonly PodRecord[], area: Area, maxLines: 
 export interface RowShape {
   /** The named pods on one line. With 0, the pods are squares. */
   readonly perLine: number;
-
+  /** The height of each named pod. */
+  readonly podHeight: number;
   /** The height that the row keeps for its pods, however few there are now. */
   readonly height: number;
 }
@@ -176,6 +178,7 @@ export function shapeOf(
   width: number,
   isLast: boolean,
   { focus }: MapContent,
+  tallest = podHeight,
 ): RowShape {
   const room = namedPerLine(row, row.pods, width);
   const isWhole = focus.only === undefined;
@@ -187,7 +190,11 @@ export function shapeOf(
   const most = Math.max(1, ...counts);
   const withSigns = Math.min(room, Math.floor((width + gap) / (signedWidth + gap)));
   const fitting = [withSigns, room].find((perLine) => most <= perLine * maxLines) ?? 0;
-  return { perLine: Math.min(most, fitting), height: reserved * (podHeight + lineGap) - lineGap };
+  return {
+    perLine: Math.min(most, fitting),
+    podHeight: most <= fitting ? tallest : podHeight,
+    height: Math.max(tallest, reserved * (podHeight + lineGap) - lineGap),
+  };
 }
 
 export const shortStatusOf = ({ status }: PodRecord) =>
@@ -222,27 +229,37 @@ function withStatus(mark: PodMark, room: number): PodMark {
   return { ...mark, ...face };
 }
 
-function placeInShape(row: Row, pods: readonly PodRecord[], area: Area, { perLine }: RowShape) {
+/** Any other pod that isn't Ready says why in a word, if that leaves room for its name. */
+function withWord(mark: PodMark, { say }: MapContent): PodMark {
+  const [pod] = mark.pods;
+  const look = podLook(pod);
+  if (look === 'ready' || look === 'failing' || look === 'pending' || mark.row.kind === 'unknown')
+    return mark;
+
+  const status = say(podWords[look]());
+  const room = mark.w - measure(status) - 16;
+  const name = fittingName(pod, mark.row, 0);
+  return measure(name, true) <= room ? { ...mark, name, status } : mark;
+}
+
+function placeInShape(row: Row, pods: readonly PodRecord[], area: Area, shape: RowShape) {
+  const { perLine } = shape;
   const room = (area.w + gap) / perLine - gap;
   if (perLine === 0 || room < minNamedWidth - 10)
     return placeSquares(pods, () => row, { ...area, h: podHeight });
 
-  return placeNamed(row, pods, area, perLine).map((mark) =>
-    mark.pods[0].mark === 'failing' ? withStatus(mark, perLine === 1 ? room : mark.w) : mark,
+  return placeNamed(row, pods, area, perLine, shape.podHeight).map((mark) =>
+    podLook(mark.pods[0]) === 'failing' ? withStatus(mark, perLine === 1 ? room : mark.w) : mark,
   );
 }
 
-/**
- * A row that is neither open nor in a layer. A countdown takes the room of the pods' names only if
- * their machine `isOff`, when it's all that there is to watch.
- */
-export function placeClosedCell(
+/** A countdown never takes the room of a pod's name. */
+function placeWithTimers(
   row: Row,
   pods: readonly PodRecord[],
   area: Area,
   shape: RowShape,
   content: MapContent,
-  isOff: boolean,
 ): Cell {
   const marks = placeInShape(row, pods, area, shape);
   const timed = pods.filter(({ id }) => content.timedPods.has(id));
@@ -258,7 +275,8 @@ export function placeClosedCell(
       );
       const shorter = placeInShape(row, pods, { ...area, w: room }, oneLine);
       const x = right(shorter.at(-1) as PodMark) + gap;
-      return { marks: shorter, timers: [{ x, y: area.y, w, h: podHeight, pods: timed }] };
+      const y = area.y + (shape.podHeight - podHeight) / 2;
+      return { marks: shorter, timers: [{ x, y, w, h: podHeight, pods: timed }] };
     });
 
   const saysAsMuch = ({ form, name, status, w }: PodMark, at: number) => {
@@ -279,7 +297,7 @@ export function placeClosedCell(
   if (beside !== undefined) return beside;
 
   const mayGrow = row.kind !== 'workload' || content.focus.only !== undefined;
-  if (!mayGrow) return (isOff ? cells[0] : undefined) ?? { marks, timers: [] };
+  if (!mayGrow) return { marks, timers: [] };
 
   const own = marks.findLast(isTimed) as PodMark;
   const end = area.x + area.w;
@@ -293,6 +311,19 @@ export function placeClosedCell(
   );
 
   return { marks: moved, timers: [{ ...timer, pods: timed }] };
+}
+
+/** A row that is neither open nor in a layer. */
+export function placeClosedCell(
+  row: Row,
+  pods: readonly PodRecord[],
+  area: Area,
+  shape: RowShape,
+  content: MapContent,
+): Cell {
+  const { marks, timers } = placeWithTimers(row, pods, area, shape, content);
+  const worded = marks.map((mark) => (mark.form === 'named' ? withWord(mark, content) : mark));
+  return { marks: worded, timers };
 }
 
 /** A countdown goes beside the name if it fits there, so that the card keeps its height. */
@@ -318,9 +349,11 @@ function cardOf(
   const own = omitsContainers(area.w, content) ? [] : details?.pods[pod.id];
   const facts = wrapFacts(own ?? [], width, say);
   // Where room is short, a pod's look is enough, unless it's failing. Its word would be cut to pieces.
-  const isWanted = pod.mark !== 'ready' || (isOpen && (details?.layer ?? 'status') === 'status');
-  const hasStatus = pod.mark === 'failing' || (isWanted && width >= minStatusWidth);
-  const status = { whole: pod.status, lines: wrap(pod.status, width, true), isStatus: true };
+  const look = podLook(pod);
+  const isWanted = look !== 'ready' || (isOpen && (details?.layer ?? 'status') === 'status');
+  const hasStatus = look === 'failing' || (isWanted && width >= minStatusWidth);
+  const whole = look === 'down' ? say(podWords.down()) : pod.status;
+  const status = { whole, lines: wrap(whole, width, true), isStatus: true };
   const texts = hasStatus ? [status, ...facts] : facts;
 
   const nameWidth = area.w - namePadding - (pod.totalContainers > 1 ? readyWidth : 0);

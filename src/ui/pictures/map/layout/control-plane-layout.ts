@@ -5,7 +5,7 @@ import { componentElementId } from '#scene/story/story.ts';
 import type { Form } from '../content/content.ts';
 import { bottom, bottomOf, curve, leftOf, midX, midY, right, rightOf } from './geometry.ts';
 import { rounded, topOf, type Line, type Rect } from './geometry.ts';
-import { keepTiles, spread, type Band, type Box, type Edge, type Frame } from './plan.ts';
+import { insetOf, keepTiles, spread, type Band, type Box, type Edge, type Frame } from './plan.ts';
 import type { Heading, Tile } from './plan.ts';
 
 export interface ControlPlaneBand extends Band {
@@ -15,7 +15,7 @@ export interface ControlPlaneBand extends Band {
   readonly exits: readonly { readonly tile: Tile; readonly line: Line }[];
 }
 
-const roomy = { header: 30, etcd: 42, api: 30, loops: 30, gap: 16, padding: 9 };
+const roomy = { header: 30, etcd: 34, api: 32, loops: 32, gap: 13, padding: 8 };
 const compact = { header: 26, etcd: 24, api: 24, loops: 24, gap: 12, padding: 6 };
 type Heights = typeof roomy;
 
@@ -55,7 +55,7 @@ export const standing = (from: Tile, to: Tile, line: Line): Edge => ({
 });
 
 function etcdIn(box: Box, heights: Heights): Tile {
-  const w = Math.min(150, box.w - (box.w > 120 ? 24 : 12));
+  const w = box.w - 2 * insetOf(box);
   const rect = { x: midX(box) - w / 2, y: box.y + heights.header, w, h: heights.etcd };
   return tileIn(box, 'etcd', rect);
 }
@@ -102,7 +102,7 @@ function serversIn(
   programs: readonly string[],
   isAlone: boolean,
 ) {
-  const inset = box.w > 200 ? 8 : 4;
+  const inset = insetOf(box);
   const api = tileIn(box, 'kube-apiserver', {
     x: box.x + inset,
     y,
@@ -111,7 +111,7 @@ function serversIn(
   });
 
   // The API server's own edge leaves through the gap between the two, and so may kubectl's.
-  const gap = isAlone ? 44 : 1.5 * inset;
+  const gap = isAlone ? 44 : Math.min(8, 1.5 * inset);
   const places = spread(api.x, right(api), isAlone ? 2 : programs.length, gap, Infinity);
   const loops = programs.map((program, index) => {
     const { x = 0, w = 0 } = places[index] ?? {};

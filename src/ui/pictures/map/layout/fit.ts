@@ -8,13 +8,14 @@ import type { Fit, MapContent } from '../content/content.ts';
 import { clamp } from './geometry.ts';
 import { emptyRowsHeight, layoutMap, markerHeight, minWindowHeight } from './layout.ts';
 import type { MapLayout, PlacedRow } from './plan.ts';
-import { openingHeight, usualRowHeight } from './row-layout.ts';
+import { openingHeight, usualRowHeight, wrappedRowHeight } from './row-layout.ts';
 
 const zooms = [2.4, 2, 1.7, 1.45, 1.3, 1.15];
 /** A magnified map keeps columns this wide, so that it says no less than before. */
 const columnWidth = 215;
 const minWidth = 440;
 const cardLineHeight = 44;
+const roomyPodHeights = [36, 32, 28];
 /** The height that must be left for rows, for the machines to be whole, to be roomy and to be magnified. */
 const rowsRoom = { least: 88, roomy: 6 * usualRowHeight, magnified: 9 * usualRowHeight };
 /** Leaves room for an outline around the outermost machines. */
@@ -33,7 +34,8 @@ export function sideOf({ rows, focus, details }: MapContent, width: number): num
   const isBare = own.every(({ kind, lines }) => kind === 'unowned' && lines.length === 0);
   if (isBare && (details?.layer ?? 'status') === 'status' && !shows(focus, 'workers')) return 0;
 
-  return clamp(Math.round(width * 0.245), 84, 200);
+  // On a laptop, the columns need the room for their components' icons.
+  return Math.round(clamp(width * 0.245, 84, clamp(width * 0.2, 168, 200)));
 }
 
 export interface FitOptions {
@@ -43,8 +45,6 @@ export interface FitOptions {
   readonly needsControlPlane?: boolean;
   /** A lesson's step is sized and centered for what it shows, and avoids scrolling. */
   readonly isComposed?: boolean;
-  /** A layer's taller rows scroll, so that choosing it doesn't move the machines. */
-  readonly scrollsLayers?: boolean;
   /** Pods matter more than components, which isn't so in a lesson or an embed. */
   readonly mayOmit?: boolean;
   /** What this fit has folded stays folded. */
@@ -123,7 +123,7 @@ function chooseSize(content: MapContent, size: Size, { scale = 1, isComposed }: 
 
 /** Folds the demo shop and the add-ons, and then the control plane, until the rows fit. */
 function fold(content: MapContent, size: Size, full: Fit, options: FitOptions): Fit {
-  const { needsControlPlane, isComposed, scrollsLayers, current } = options;
+  const { needsControlPlane, isComposed, current } = options;
   const { subject, folded } = content.focus;
   const lean = { controlPlane: 'folded', agents: 'compact' } as const;
   const isNeeded =
@@ -138,9 +138,10 @@ function fold(content: MapContent, size: Size, full: Fit, options: FitOptions): 
 
   const second = { ...first, areExtrasFolded: true };
   const isInLayer = (content.details?.layer ?? 'status') !== 'status';
-  const measured = scrollsLayers && isInLayer ? { ...content, details: undefined } : content;
-  const { room, all, least } = measureRows(measured, size, second);
-  return staysOpen || (isComposed ? all : least) <= room ? second : { ...second, ...lean };
+  const { room, all, least } = measureRows(content, size, second);
+  return staysOpen || (isComposed || isInLayer ? all : least) <= room
+    ? second
+    : { ...second, ...lean };
 }
 
 /** If even a folded control plane leaves no room for a few rows, the lane goes, and then the agents. */
@@ -153,10 +154,28 @@ function omitForRows(content: MapContent, size: Size, fit: Fit): Fit {
   return roomy ?? { ...fit, omits: 'lane-and-agents' };
 }
 
+/** Makes the pods as tall as all rows have room for. It goes by the workloads' specs, and not by their pods. */
+function growPods(content: MapContent, size: Size, fit: Fit, { current }: FitOptions): Fit {
+  const { width, height } = roomIn(size, fit.zoom);
+  const rows = content.rows.map((row) => (row.kind === 'workload' ? { ...row, pods: [] } : row));
+  const hasRoom = (podHeight: number) => {
+    const taller = { ...fit, podHeight, minRowsHeight: 0 };
+    const layout = layoutMap({ ...content, rows }, { width, height: Infinity }, taller);
+    const opening = sum(layout.rows.map((row) => heightOf(row, layout) - row.h));
+    // The last row's pods may wrap.
+    const wrapping = Math.max(0, wrappedRowHeight - (layout.rows.at(-1)?.h ?? 0));
+    return layout.height + opening + wrapping <= height;
+  };
+
+  const most = current === undefined ? Infinity : (current.podHeight ?? 0);
+  return { ...fit, podHeight: roomyPodHeights.find((each) => each <= most && hasRoom(each)) };
+}
+
 /** How to draw the map in a pane of `size` CSS pixels. Rows that still don't fit will scroll. */
 export function chooseFit(content: MapContent, size: Size, options: FitOptions = {}): Fit {
   const folded = fold(content, size, chooseSize(content, size, options), options);
-  const fit = options.mayOmit === true ? omitForRows(content, size, folded) : folded;
+  const lean = options.mayOmit === true ? omitForRows(content, size, folded) : folded;
+  const fit = growPods(content, size, lean, options);
   if (options.isComposed !== true || content.focus.only === undefined)
     return { ...fit, minRowsHeight: Infinity };
 

@@ -98,7 +98,7 @@ export function layoutLane(
   // A phone's masters also take the labels' width, so the hub is between the two middles.
   const left = (side + Math.min(side, boxes[0]?.x ?? side)) / 2;
   const center = server?.line[0]?.x ?? (left + width) / 2;
-  const [hubWidth, clientWidth] = width < 480 ? [100, 54] : [128, 70];
+  const [hubWidth, clientWidth] = width < 480 ? [100, 54] : [128, 82];
 
   const junction = { x: center, y: y + h / 2 + 12, w: 0, h: 0 };
   const hub: Tile = balancer

@@ -221,6 +221,7 @@ export function layoutMap(content: MapContent, room: Size, fit: Fit): MapLayout 
   const placed = placeRows(sections, rowsY, {
     content,
     side,
+    podHeight: fit.podHeight,
     columns: ranges,
     columnOf: new Map(ranges.flatMap((column) => column.machines.map((name) => [name, column]))),
     poweredOff: new Set(content.machines.filter(({ on }) => !on).map(({ name }) => name)),
@@ -230,6 +231,10 @@ export function layoutMap(content: MapContent, room: Size, fit: Fit): MapLayout 
   const rowsRoom = Math.max(minWindowHeight, room.height - rowsY - footHeight);
   const rows = withoutHiddenReserve(placed, rowsY + rowsRoom);
   const rowsHeight = bottom(rows.at(-1) ?? { y: rowsY, h: 0 }) - rowsY;
+  // Tall pods aren't worth scrolling for, as when a failing system row appears.
+  if (rowsHeight > rowsRoom && fit.podHeight !== undefined)
+    return layoutMap(content, room, { ...fit, podHeight: undefined });
+
   const h = clamp(rowsHeight, Math.min(fit.minRowsHeight ?? emptyRowsHeight, rowsRoom), rowsRoom);
   const window = { x: 0, y: rowsY, w: room.width, h: rowsHeight > h ? h - markerHeight : h };
   const columns = columnsOf(heights.toRows + h + 6);

@@ -4,7 +4,7 @@ import type { Fit } from '../content/content.ts';
 import { standing, tileIn } from './control-plane-layout.ts';
 import { clamp, leftOf, midX, midY, right, rightOf } from './geometry.ts';
 import { rounded, topOf, type Line } from './geometry.ts';
-import { spread, type Band, type Column, type Frame, type Tile } from './plan.ts';
+import { insetOf, spread, type Band, type Column, type Frame, type Tile } from './plan.ts';
 
 export const minColumns = 3;
 const maxColumns = 16;
@@ -77,7 +77,7 @@ type Heights = ReturnType<typeof columnHeights>;
 
 export function createColumn(place: ColumnPlace, y: number, h: number, heights: Heights): Column {
   const { header, toWell, hasAgents } = heights;
-  const inset = place.w > 200 ? 8 : 4;
+  const inset = insetOf(place);
   const well = { x: place.x + inset, y: y + toWell, w: place.w - 2 * inset, h: h - toWell - inset };
   return { ...place, y, h, headerHeight: header, well, hasAgents };
 }
@@ -98,7 +98,7 @@ function agentsOf(column: Column, heights: Heights, hasProxy: boolean): NodeBand
   const { header, agent: h, toNotes, toWell } = heights;
   const { well } = column;
   const y = column.y + header;
-  const gap = column.w > 120 ? 12 : 8;
+  const gap = 8;
   const both = well.w - gap;
   const hasName = both >= agentWidths.kubelet + (hasProxy ? agentWidths.icon : 0);
   const w = Math.max(both / 2, hasName ? agentWidths.kubelet : 0);

@@ -88,7 +88,7 @@ export interface PodMark extends Rect {
   readonly row: Row;
   /** As much of the name as fits. */
   readonly name: string;
-  /** What a failing pod says beside its name. */
+  /** What a pod that isn't Ready says beside its name. */
   readonly status?: string | undefined;
   /** What a card says below the name. */
   readonly texts: readonly Text[];
@@ -184,4 +184,10 @@ export interface Frame {
   readonly side: number;
   /** The space between two columns. */
   readonly gap: number;
+}
+
+/** The margin inside a machine of this width. */
+export function insetOf({ w }: Pick<Rect, 'w'>): number {
+  if (w > 210) return 8;
+  return w > 180 ? 6 : 4;
 }

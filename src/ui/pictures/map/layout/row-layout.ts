@@ -32,6 +32,7 @@ export interface RowContext {
   /** The column of each machine. */
   readonly columnOf: ReadonlyMap<string, Column>;
   readonly side: number;
+  readonly podHeight: number | undefined;
   readonly poweredOff: ReadonlySet<string>;
 }
 
@@ -42,12 +43,14 @@ const squareHeight = 16;
 const tierGap = 6;
 /** A closed row, with or without a Service. */
 export const usualRowHeight = 32;
+/** Likewise with two lines of pods. */
+export const wrappedRowHeight = 58;
 /** The least that opening a row adds to it, with room for a second revision. */
 export const openingHeight = 100;
 
 /** The last few pixels of the runtime are left for stubs and passing calls. */
 function areaOf({ well, w }: Column, y: number): Area {
-  const inset = w > 200 ? 7 : 3;
+  const inset = w > 180 ? 6 : 3;
   return { x: well.x + inset, y, w: well.w - inset - 9 };
 }
 
@@ -157,24 +160,22 @@ function placeClosedRow(
       width,
       isLast,
       content,
+      context.podHeight,
     );
   };
 
   const shape = shapeIn(own);
   const cells = columns.map((column) => {
     // The shared column may hold hundreds of pods, which shouldn't cost the others their names.
-    const { perLine } = own.includes(column) || shape.perLine === 0 ? shape : shapeIn([column]);
-    const isOff = poweredOff.has(column.machines[0]);
-    return placeClosedCell(
-      row,
-      podsIn(column),
-      areaOf(column, y),
-      { ...shape, perLine },
-      content,
-      isOff,
-    );
+    const its = own.includes(column) || shape.perLine === 0 ? shape : shapeIn([column]);
+    return placeClosedCell(row, podsIn(column), areaOf(column, y), its, content);
   });
-  const { label, handle, marks: waiting, count } = placeClosedLabel(row, prefix, y, context);
+
+  // A roomy row's label is level with its pods, which have more air below them.
+  const growth = (context.podHeight ?? podHeight) - podHeight;
+  const air = Math.floor(growth / 3.5);
+  const labelY = y + growth / 2;
+  const { label, handle, marks: waiting, count } = placeClosedLabel(row, prefix, labelY, context);
 
   const marks = cells.flatMap((cell) => cell.marks);
   const timers = cells.flatMap((cell) => cell.timers);
@@ -187,7 +188,7 @@ function placeClosedRow(
     row,
     { marks, timers, notes: [] },
     bottom(label) + (hasFacts && row.kind === 'service' ? 0 : belowHeight + countGap),
-    bottomOfAll([...marks, ...timers], y + shape.height),
+    bottomOfAll([...marks, ...timers], y + shape.height + air),
     context,
     // A layer's facts go below their Service, which then needs a line of its own.
     hasFacts ? undefined : handle,
@@ -212,7 +213,7 @@ function placeClosedRow(
   return {
     row,
     y,
-    h: end - y,
+    h: Math.max(end - y, usualRowHeight + growth + 2 * air),
     label: { ...label, hasCount: label.hasCount && !coversCount },
     marks: [...waiting, ...marks],
     lines,

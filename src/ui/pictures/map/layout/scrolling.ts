@@ -1,5 +1,6 @@
 // Where the rows may stop when they scroll, so that none is cut through its text. All values are
 // distances from the top of the first row.
+import type { PodRecord } from '#scene/history/records.ts';
 import { bottom } from './geometry.ts';
 import type { MapLayout } from './plan.ts';
 
@@ -24,4 +25,16 @@ export function viewAt({ rows, window }: Rows, scrollY: number) {
     above: rows.filter((row) => bottom(row) <= top),
     below: rows.filter((row) => bottom(row) > end),
   };
+}
+
+/** Whether the row of one of these pods is out of view. */
+export function isScrolledAway(
+  layout: Rows,
+  scrollY: number,
+  pods: readonly (PodRecord | undefined)[],
+): boolean {
+  const { height, above, below } = viewAt(layout, scrollY);
+  // A row that is taller than the window is partly in view.
+  const hidden = [...above, ...below.filter(({ y }) => y >= layout.window.y + scrollY + height)];
+  return hidden.some(({ row }) => row.pods.some(({ id }) => pods.some((pod) => pod?.id === id)));
 }

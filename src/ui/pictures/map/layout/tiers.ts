@@ -6,6 +6,7 @@ import type { RowDetails } from '#scene/map/details.ts';
 import { quote, type Fact, type NodeLine } from '#scene/map/layer.ts';
 import type { Row } from '../content/rows.ts';
 import { headings } from '../texts.ts';
+import { countReady } from '#scene/view/pod-look.ts';
 
 export interface Tier extends NodeLine {
   readonly id: string;
@@ -30,7 +31,7 @@ function revisionsOf({ owners, pods }: Row): readonly Tier[] {
 
   return (used.length > 0 ? used : sets.slice(0, 1)).map((set) => {
     const own = ownedBy(set, pods);
-    const ready = own.filter(({ mark }) => mark === 'ready').length;
+    const ready = countReady(own);
     const counts = { number: set.revision ?? '', ready, wanted: set.wantedPods ?? 0 };
     const title: Fact = { text: headings.revision(counts), tone: 'title' };
     const age = set === sets[0] ? headings.newImage : headings.oldImage;

@@ -39,9 +39,9 @@ export function useLayoutFor(content: MapContent, size: Size, scale: number): Ma
   const isComposed = useLesson(
     ({ phase, lesson }) => phase !== 'list' && (lesson?.task ?? lesson?.incident) === undefined,
   );
-  const scrollsLayers = usePage().can.captureWheel && !isComposed;
-  const mayOmit = useLesson(({ phase }) => phase === 'list') && scrollsLayers;
-  const options = { scale, needsControlPlane, isComposed, scrollsLayers, mayOmit };
+  const { captureWheel } = usePage().can;
+  const mayOmit = useLesson(({ phase }) => phase === 'list') && captureWheel;
+  const options = { scale, needsControlPlane, isComposed, mayOmit };
 
   const { machines, focus } = content;
   const pane = [size.width, size.height, scale, sideOf(content, size.width)];

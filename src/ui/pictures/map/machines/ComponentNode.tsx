@@ -6,11 +6,11 @@ import { useShallow } from 'zustand/shallow';
 import type { ProcessRecord, RaftRecord, WaitRecord } from '#scene/history/records.ts';
 import { componentElementId, machineElementId } from '#scene/story/story.ts';
 import { jobOf } from '#scene/history/well-known.ts';
-import { Pictogram } from '../../../design/pictograms.tsx';
+import { hasPictogram, Pictogram } from '../../../design/pictograms.tsx';
 import { useSay, type Say } from '../../../i18n/say.ts';
 import { usePage, useScene, useStory, useView } from '../../../store/use-page.ts';
 import { CountdownRing, useWait } from '../motion/Countdown.tsx';
-import { useIsOnWay } from '../light.ts';
+import { useAppClient, useIsOnWay } from '../light.ts';
 import { chipProcess, isControlPlanePart, processLook } from './looks.ts';
 import { etcdFactsAt, healthyEtcd, partLook, type PartLook } from './machine-look.ts';
 import { useElementLight } from '../map-context.ts';
@@ -130,13 +130,17 @@ interface FaceProps extends PartLook, Omit<ComponentProps, 'machine'> {
   readonly hasPeers: boolean;
 }
 
+/** From these widths on, an etcd member also shows its role, and the end of its log. */
+const [roleWidth, logWidth] = [112, 160];
+
 const fits = (label: string, width: number, hasMark: boolean) =>
-  measure(label, true) * 0.96 <= width - 3 - (hasMark ? 22 : 0);
+  measure(label, true) * 0.96 <= width - 3 - (hasMark ? 17 : 0);
 
 /** The longest name that fits beside the tile's mark. Undefined if none does. */
 function labelOf({ program, name, process, tone, wait, hasPeers, width }: FaceProps, say: Say) {
-  // A narrow etcd member has no second line for its role. A follower's takes the icon's place.
-  const role = tone === 'working' && width < 104 && hasPeers ? process?.raft?.role : undefined;
+  // A narrow etcd member has no room beside its name for its role. A follower's takes the icon's place.
+  const role =
+    tone === 'working' && width < roleWidth && hasPeers ? process?.raft?.role : undefined;
   const withRole = `${name} ${say(roles.follower())}`;
   if (role === 'follower' && wait === undefined && fits(withRole, width, false)) return withRole;
 
@@ -151,40 +155,43 @@ function labelOf({ program, name, process, tone, wait, hasPeers, width }: FacePr
 /** What is inside a tile. The smaller the tile, the less it shows. */
 function Face(props: FaceProps) {
   const say = useSay();
-  const { program, process, tone, text, wait, width, height } = props;
+  const { program, tone, wait, width } = props;
   const label = labelOf(props, say);
-  const isEtcd = program === 'etcd';
-  const raft = tone === 'working' ? (process?.raft ?? undefined) : undefined;
-
-  // A ring or a warning takes the place of the icon, unless the icon is all that names the tile.
-  const isPlain = wait === undefined && tone !== 'failing';
-  const hasIcon =
-    label === undefined
-      ? isPlain || width >= 44
-      : isPlain && isEtcd && width >= 66 && fits(label, width, true);
-  const hasWarning = wait === undefined && !isPlain && (!label || fits(label, width, true));
-  const [isTall, isWide] = [height >= 40, width >= 140];
-  const hasRole = isEtcd && (isWide || (isTall && width >= 104));
 
   return (
     <>
-      {program === 'kubelet' && tone === 'working' && width >= 68 && (
-        <i className={css.pulse} data-pulse />
-      )}
       <Ring {...props} hasLabel={label !== undefined} />
-      {hasWarning && <TriangleAlert size={14} aria-hidden="true" />}
-      {hasIcon && (
-        <i className={css.icon}>
+      {wait === undefined &&
+        tone === 'failing' &&
+        fits(label ?? '', width, label !== undefined) && (
+          <TriangleAlert size={14} aria-hidden="true" />
+        )}
+      {showsIcon(props, label) && (
+        <i className={css.icon} data-pulse={program === 'kubelet' || undefined}>
           <Pictogram of={program} size={14} />
         </i>
       )}
-      {label !== undefined && (
-        <span>
-          <b>{label}</b>
-          {hasRole && <small data-inline={!isTall}>{say(raft ? roles[raft.role]() : text)}</small>}
-        </span>
-      )}
-      {raft && isWide && <Log raft={raft} isSmall={!isTall} />}
+      {label !== undefined && <b>{label}</b>}
+      {program === 'etcd' && width >= roleWidth && <Membership {...props} />}
+    </>
+  );
+}
+
+/** A name wins over the icon. So does a ring or a warning, unless the icon is all that names the tile. */
+function showsIcon({ program, tone, wait, width, height }: FaceProps, label: string | undefined) {
+  const isPlain = wait === undefined && tone !== 'failing';
+  if (label === undefined) return isPlain || width >= 44;
+  return isPlain && height >= 20 && hasPictogram(program) && fits(label, width, true);
+}
+
+function Membership({ process, tone, text, width }: FaceProps) {
+  const say = useSay();
+  const raft = tone === 'working' ? process?.raft : undefined;
+
+  return (
+    <>
+      {raft && width >= logWidth && <Log raft={raft} />}
+      <small data-leads={raft?.role === 'leader'}>{say(raft ? roles[raft.role]() : text)}</small>
     </>
   );
 }
@@ -201,13 +208,7 @@ function Ring({ wait, program, width, hasLabel }: FaceProps & { readonly hasLabe
 const shownEntries = 4;
 
 /** The end of a member's log. An entry that is written but not committed yet is hollow. */
-function Log({
-  raft: { lastIndex, commitIndex },
-  isSmall,
-}: {
-  readonly raft: RaftRecord;
-  readonly isSmall: boolean;
-}) {
+function Log({ raft: { lastIndex, commitIndex } }: { readonly raft: RaftRecord }) {
   const say = useSay();
   const indexes = Array.from(
     { length: shownEntries },
@@ -215,11 +216,7 @@ function Log({
   );
 
   return (
-    <span
-      className={css.log}
-      data-small={isSmall}
-      title={say(notes.log({ index: lastIndex, commit: commitIndex }))}
-    >
+    <span className={css.log} title={say(notes.log({ index: lastIndex, commit: commitIndex }))}>
       {indexes.map((index, at) => (
         // The marked entry moves along as the log grows, so members that agree look the same.
         <i
@@ -237,7 +234,9 @@ function OutsideMachine({ name, width }: { readonly name: string; readonly width
   const id = machineElementId(name);
   const machine = useScene((scene) => scene.machines.get(name));
   const isChosen = useView((view) => view.selected === id);
-  const light = useElementLight(id, id);
+  const told = useElementLight(id, id);
+  const callsApp = useAppClient() !== undefined && machine?.role === 'client';
+  const light = callsApp ? 'dim' : told;
   // The laptop is labeled with the program that the story is about.
   const client = useStory(
     ({ openStory }) => /^(curl|wget|helm|ssh) /.exec(openStory?.story.line ?? '')?.[1],
@@ -246,7 +245,7 @@ function OutsideMachine({ name, width }: { readonly name: string; readonly width
 
   const job = jobOf(machine);
   const titles: Partial<Record<typeof job, string>> = {
-    client: client ?? 'kubectl',
+    client: callsApp ? 'kubectl' : (client ?? 'kubectl'),
     registry: name,
     'load-balancer': say(width >= 120 ? notes.balancer() : notes.shortBalancer()),
   };
@@ -273,6 +272,11 @@ function OutsideMachine({ name, width }: { readonly name: string; readonly width
         }),
       )}
     >
+      {job === 'client' && width >= 70 && (
+        <i className={css.icon}>
+          <Pictogram of="kubectl" size={14} />
+        </i>
+      )}
       <b>{titles[job] ?? say(uiLabels[`role.${job}`]())}</b>
     </button>
   );

@@ -23,6 +23,7 @@ import { notes } from '../texts.ts';
 import { measure } from '../layout/wrap.ts';
 import { uiLabels } from '../../../labels/ui.ts';
 import { pictureLabels } from '../../labels.ts';
+import { sharedEvictions } from '../content/timers.ts';
 import css from '../map.module.css';
 import { machineFacts } from '../../../store/picture/scene-store.ts';
 
@@ -90,6 +91,7 @@ function MachineBox({ machine, box }: BoxProps) {
       data-role={role}
       data-on={on}
       data-cut-off={isCutOff}
+      data-unwell={on && (isCutOff || state === 'notReady')}
       data-light={light}
       data-chosen={isChosen}
       style={sizes as React.CSSProperties}
@@ -136,6 +138,7 @@ function MachineBox({ machine, box }: BoxProps) {
         </>
       )}
       {isColumn(box) && <Well column={box} hasHeader={box.hasAgents} />}
+      {isColumn(box) && <Eviction column={box} />}
       {box.isPlain === true && (
         <p className={css.plainMaster} data-plain-master>
           {say(notes.manages())}
@@ -166,6 +169,13 @@ function OverEdges({ box, machine, children }: OverEdgesProps) {
       </div>
     </ViewportPortal>
   );
+}
+
+/** One countdown for all the pods of a lost node. */
+function Eviction({ column }: { readonly column: Column }) {
+  const shared = useScene(useShallow((scene) => sharedEvictions(scene, column.machines[0])));
+  const wait = useWait((each) => shared.includes(each));
+  return wait && <Countdown wait={wait} isBrief={column.w < 110} className={css.eviction} />;
 }
 
 /** The power button. While a story shows the scheduler's choice, whether this node passed its filters. */
@@ -266,7 +276,7 @@ function WellNote({ node, width }: { readonly node: string; readonly width: numb
   }
 
   const text = say(hasDns ? notes.withDns({ count: count - 1 }) : notes.systemPods({ count }));
-  return count > 0 && width >= 186 && <span className={css.wellNote}>{text}</span>;
+  return count > 0 && width >= 176 && <span className={css.wellNote}>{text}</span>;
 }
 
 function ManagedBox({ provider }: { readonly provider: string }) {

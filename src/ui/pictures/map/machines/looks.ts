@@ -115,18 +115,19 @@ function ownerOf({ owner, name }: PodRecord): string {
   return owner.kind === 'ReplicaSet' ? owner.name.replace(/-[a-z0-9]+$/, '') : owner.name;
 }
 
-/** Pods of an old version are gray, so that a rollout shows old and new. */
+/** The name of the color that a pod has on the map. */
 export function ownerColor(page: Page, pod: PodRecord): string {
   if (isSystem(pod)) return 'owner-system';
-  if (isOld(pod, page.apps.state.spaces)) return 'cold';
   return page.scene.workloadColor(
     pod.namespace,
     pod.owner?.kind === 'Job' ? pod.owner.name.replace(/-\d{8}$/, '') : ownerOf(pod),
   );
 }
 
-const isOld = ({ owner, namespace }: PodRecord, spaces: readonly Space[]): boolean =>
-  oldSetsOf(spaces).has(`ReplicaSet/${namespace}/${owner?.name}`);
+export const isOld = (
+  { owner, namespace }: Pick<PodRecord, 'owner' | 'namespace'>,
+  spaces: readonly Space[],
+): boolean => oldSetsOf(spaces).has(`ReplicaSet/${namespace}/${owner?.name}`);
 
 const oldSetsOf = memoizeByIdentity((spaces: readonly Space[]) => {
   const sets = spaces.flatMap(({ nodes }) =>

@@ -6,6 +6,7 @@ import { useLanguage } from '../../../i18n/set-up.ts';
 import { rankScene, machineFacts } from '../../../store/picture/scene-store.ts';
 import { useRun, useScene } from '../../../store/use-page.ts';
 import { countdowns } from '../texts.ts';
+import { togetherMs } from '../content/timers.ts';
 import css from '../map.module.css';
 
 /** The pod, the Lease or the node that a timer is about. */
@@ -13,9 +14,6 @@ export function subjectOf({ subject }: WaitRecord) {
   const [name, namespace] = subject.split('/').reverse();
   return { name, namespace };
 }
-
-/** The pods of one node get their timers a few milliseconds apart. */
-const togetherMs = 1000;
 
 /** The matching timer that ends first. Of those that end together, the one that matters most. */
 export function useWait(matches: (wait: WaitRecord) => boolean): WaitRecord | undefined {

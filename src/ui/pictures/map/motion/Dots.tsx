@@ -28,6 +28,7 @@ import type { MapLayout } from '../layout/plan.ts';
 import { endsOf, markOf, routeBetween, routeOfCall } from './routes.ts';
 import { failures } from '../texts.ts';
 import { lostShare } from './Tokens.tsx';
+import { isScrolledAway } from '../layout/scrolling.ts';
 import css from '../map.module.css';
 
 const blocked = defineText('map.blockedByPolicy', 'Policy');
@@ -96,7 +97,7 @@ class DotPainter {
     const ends = endsOf(call, [...podsByNode.values()].flat());
     const { caller, callee } = ends;
     const line = routeOfCall(layout, ends, this.scrollY);
-    if (line === undefined) return;
+    if (line === undefined || isScrolledAway(layout, this.scrollY, [caller, callee])) return;
 
     // The traffic of a folded namespace would only cross the rows that the user is looking at.
     const mark = markOf(layout, callee);
@@ -107,7 +108,7 @@ class DotPainter {
     if (isFolded && isOwnTraffic && failure === undefined) return;
 
     const row = mark?.row;
-    const color = row === undefined ? 'var(--cold)' : colorOf(this.page, row);
+    const color = `var(--${row === undefined ? 'cold' : colorOf(this.page, row, callee)})`;
     const title = `${caller?.name ?? from.machine} → ${call.service ?? callee?.name ?? address.host}`;
     const timing = { duration: callMs, delay };
     this.trail(line, timing, color);
@@ -208,7 +209,7 @@ class DotPainter {
   private pulse(machine: string): void {
     const selector = `[data-component="${CSS.escape(machine)}/kubelet"] [data-pulse]`;
     const pulse = this.layer.closest('.react-flow')?.querySelector(selector);
-    if (!prefersReducedMotion()) pulse?.animate({ scale: [1, 2, 1] }, 3 * beatMs);
+    if (!prefersReducedMotion()) pulse?.animate({ scale: [1, 1.5, 1] }, 3 * beatMs);
   }
 }
 

@@ -3,19 +3,22 @@ import { memo } from 'react';
 import { Check, X } from 'lucide-react';
 import { selects } from '#scene/diagnosis/impact.ts';
 import type { PodRecord } from '#scene/history/records.ts';
+import { podLook, type PodLook } from '#scene/view/pod-look.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { elementIdOfPod } from '../../../store/picture/scene-store.ts';
 import { useScene, useView } from '../../../store/use-page.ts';
-import { colored } from '../content/colors.ts';
+import { colored } from '../../../design/colored.ts';
+import { Pictogram } from '../../../design/pictograms.tsx';
 import { Countdown, useWait } from '../motion/Countdown.tsx';
 import { styleOf, type Rect } from '../layout/geometry.ts';
 import { useIsOnWay } from '../light.ts';
 import { useElementLight } from '../map-context.ts';
 import type { PodMark } from '../layout/plan.ts';
 import { Texts } from './Texts.tsx';
-import { headings, notes } from '../texts.ts';
+import { headings, notes, podWords } from '../texts.ts';
 import { measure } from '../layout/wrap.ts';
 import { uiLabels } from '../../../labels/ui.ts';
+import { podHeight } from '../layout/cell-layout.ts';
 import css from './rows.module.css';
 
 interface PodProps extends Rect, Pick<PodMark, 'form' | 'name' | 'status' | 'timer'> {
@@ -35,18 +38,25 @@ export function fitsSign({ form, name, w }: PodMark): boolean {
   return w >= (form === 'plain' ? 14 : Math.min(measure(name, true) + padding, 96));
 }
 
+function fitsIcon({ form, name, status = '', w, h }: PodProps): boolean {
+  const wordsWidth = measure(name, true) + Math.max(12, measure(status));
+  return form === 'named' && h > podHeight && w >= Math.max(110, wordsWidth + 40);
+}
+
 export const Pod = memo(function Pod(props: PodProps) {
   const { pod, x, y, w, h, form, color, isOld, texts } = props;
   const say = useSay();
   const selected = useView((view) => view.selected);
   const isOfSelected = useScene((scene) => selects(scene.objects.get(selected ?? ''), pod));
-  const isLost = useScene((scene) => scene.machines.get(pod.node)?.on === false);
   const isOnWay = useIsOnWay(pod.node, pod.name);
   const light = useElementLight(elementIdOfPod(pod), pod.id);
 
   const name = `${pod.namespace}/${pod.name}`;
-  const status = pod.uid === '' ? say(headings.unknown()) : pod.status;
+  const look = podLook(pod);
+  const reported = pod.uid === '' ? say(headings.unknown()) : pod.status;
+  const status = look === 'down' ? `${say(podWords.down())} (${reported})` : reported;
   const label = say(uiLabels['pod.label']({ name, status }));
+  const hasIcon = fitsIcon(props);
   const facts = texts?.filter(({ isStatus }) => !isStatus).map(({ whole }) => whole) ?? [];
 
   return (
@@ -62,7 +72,8 @@ export const Pod = memo(function Pod(props: PodProps) {
       data-node={pod.node}
       data-old={isOld}
       data-covered={props.isCovered || undefined}
-      data-lost={isLost}
+      data-pod-look={look}
+      data-has-icon={hasIcon}
       data-light={light}
       data-chosen={selected === pod.id || isOfSelected || isOnWay}
       // A pod that slid aside for a new one would pass under it.
@@ -73,7 +84,7 @@ export const Pod = memo(function Pod(props: PodProps) {
       title={isOld ? `${label} (${say(notes.old())})` : label}
       aria-label={[label, ...facts].join('. ')}
     >
-      <Face {...props} isLost={isLost} />
+      <Face {...props} hasIcon={hasIcon} />
     </button>
   );
 });
@@ -87,13 +98,14 @@ function Face({
   status,
   texts,
   timer,
-  isLost,
-}: PodProps & { readonly isLost: boolean }) {
-  const Sign = { ready: Check, done: Check, failing: X }[pod.mark as string];
-  const hasSign = Sign !== undefined && !isLost && status === undefined && hasRoomForSign;
+  hasIcon,
+}: PodProps & { readonly hasIcon: boolean }) {
+  const look = podLook(pod);
+  const Sign = { ready: Check, done: Check, failing: X }[look as string];
+  const hasSign = Sign !== undefined && status === undefined && hasRoomForSign;
   const sign = hasSign && <Sign size={Math.min(12, h - 5)} strokeWidth={3} aria-hidden="true" />;
   // In a square, a check mark would look like a checkbox, and a cross like a button that deletes it.
-  if (form === 'plain') return hasSign && pod.mark === 'failing' && <b aria-hidden="true">!</b>;
+  if (form === 'plain') return hasSign && look === 'failing' && <b aria-hidden="true">!</b>;
   if (form === 'waiting') return <b>{name}</b>;
 
   const countdown = timer && (
@@ -103,6 +115,11 @@ function Face({
   return (
     <>
       <span className={css.podName}>
+        {hasIcon && (
+          <i className={css.podIcon}>
+            <Pictogram of="pod" size={15} />
+          </i>
+        )}
         {name !== '' && <b>{name}</b>}
         {status !== undefined && <span data-fact="status">{status}</span>}
         {form === 'card' && pod.totalContainers > 1 && (
@@ -126,16 +143,15 @@ interface GroupProps {
 /** Many pods as their number, above a bar of how many are ready and failing. */
 export function PodGroup({ pods, rect, color }: GroupProps) {
   const say = useSay();
-  const marks = new Map<PodRecord['mark'], PodRecord[]>();
+  const marks = new Map<PodLook, PodRecord[]>();
   for (const pod of pods)
-    if (marks.get(pod.mark)?.push(pod) === undefined) marks.set(pod.mark, [pod]);
+    if (marks.get(podLook(pod))?.push(pod) === undefined) marks.set(podLook(pod), [pod]);
 
   const summary = [...marks]
     .map(([mark, { length }]) => `${length} ${say(uiLabels[`pod.mark.${mark}`]())}`)
     .join(', ');
   const label = say(uiLabels['pod.field']({ count: pods.length, summary }));
-  const shareOf = (mark: PodRecord['mark']) =>
-    `${(100 * (marks.get(mark)?.length ?? 0)) / pods.length}%`;
+  const shareOf = (mark: PodLook) => `${(100 * (marks.get(mark)?.length ?? 0)) / pods.length}%`;
 
   return (
     <button

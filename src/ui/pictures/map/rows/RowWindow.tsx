@@ -12,7 +12,7 @@ import { markerHeight } from '../layout/layout.ts';
 import { useLayout } from '../map-context.ts';
 import type { MapLayout, PlacedRow } from '../layout/plan.ts';
 import { isFailing } from '../content/rows.ts';
-import { RowView } from './Rows.tsx';
+import { RowView, type RowOptions } from './Rows.tsx';
 import { stopFor, viewAt } from '../layout/scrolling.ts';
 import { headings } from '../texts.ts';
 import { Tokens } from '../motion/Tokens.tsx';
@@ -93,7 +93,11 @@ export function RowWindow({ content, isQuiet }: WindowProps) {
         onScroll={({ currentTarget }) => setScrollTop(currentTarget.scrollTop)}
       >
         <div style={{ height: lastStop + height }}>
-          <AllRows rows={rows} isQuiet={isQuiet} />
+          <AllRows
+            rows={rows}
+            isQuiet={isQuiet}
+            showsVersions={content.details?.layer === 'versions'}
+          />
         </div>
       </div>
       <Dots scrollY={scrollY} />
@@ -118,11 +122,8 @@ export function RowWindow({ content, isQuiet }: WindowProps) {
 }
 
 /** Scrolling doesn't render the rows again. */
-const AllRows = memo(function AllRows({
-  rows,
-  isQuiet,
-}: Pick<MapLayout, 'rows'> & Pick<WindowProps, 'isQuiet'>) {
-  return rows.map((placed) => <RowView key={placed.row.id} placed={placed} isQuiet={isQuiet} />);
+const AllRows = memo(function AllRows({ rows, ...options }: Pick<MapLayout, 'rows'> & RowOptions) {
+  return rows.map((placed) => <RowView key={placed.row.id} placed={placed} {...options} />);
 });
 
 interface MarkerProps {

@@ -7,8 +7,9 @@ import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import { Part } from '../../../design/Part.tsx';
 import { useSay } from '../../../i18n/say.ts';
 import { useLight, usePage, useStory, useView } from '../../../store/use-page.ts';
-import { colored, colorOf } from '../content/colors.ts';
-import { pathOf, styleOf, type Rect } from '../layout/geometry.ts';
+import { colored } from '../../../design/colored.ts';
+import { colorOf, colorOfImages } from '../content/colors.ts';
+import { pathOf, right, styleOf, type Rect } from '../layout/geometry.ts';
 import { indentOf, publicTypeOf } from '../layout/label-layout.ts';
 import { useLayout } from '../map-context.ts';
 import type { PlacedLine, PlacedRow } from '../layout/plan.ts';
@@ -17,6 +18,7 @@ import { canOpen, isFailing, isStarting, type Row } from '../content/rows.ts';
 import { Texts } from './Texts.tsx';
 import { headings, notes } from '../texts.ts';
 import { measure } from '../layout/wrap.ts';
+import { podHeight } from '../layout/cell-layout.ts';
 import css from './rows.module.css';
 
 const RowButtons = lazy(() => import('./RowButtons.tsx'));
@@ -34,14 +36,20 @@ interface RowProps {
   readonly placed: PlacedRow;
 }
 
-/** With `isQuiet`, an open row has no buttons. */
-export function RowView({ placed, isQuiet }: RowProps & { readonly isQuiet: boolean }) {
+export interface RowOptions {
+  /** An open row has no buttons. */
+  readonly isQuiet: boolean;
+  /** Pods have the color of their images, instead of their workload's. */
+  readonly showsVersions: boolean;
+}
+
+export function RowView({ placed, isQuiet, showsVersions }: RowProps & RowOptions) {
   const page = usePage();
   const { window, fit, rows } = useLayout();
   const isSlowMotion = useStory(({ motion }) => motion?.hop !== undefined);
   const { row, y, frame, heading, marks, lines, timers } = placed;
   const inRow = <T extends Rect>(rect: T): T => ({ ...rect, y: rect.y - y });
-  const color = colorOf(page, row);
+  const color = showsVersions ? 'cold' : colorOf(page, row);
   const cramped = crampedWidthsOf(rows);
 
   return (
@@ -107,8 +115,8 @@ export function RowView({ placed, isQuiet }: RowProps & { readonly isQuiet: bool
                   pod={pod}
                   {...look}
                   texts={look.form === 'card' ? texts : undefined}
-                  color={colorOf(page, own)}
-                  isOld={own.oldPods.has(pod.id)}
+                  color={showsVersions ? colorOfImages(page, pod) : colorOf(page, own, pod)}
+                  isOld={!showsVersions && own.oldPods.has(pod.id)}
                   hasRoomForSign={!cramped.has(look.w)}
                   isCovered={at > 0}
                 />
@@ -161,7 +169,7 @@ function ServiceLine({ line, top, color }: LineProps & { readonly top: number })
         return (
           <g key={mark.id} className={css.stub} data-endpoint={names.join(' ')}>
             <path d={pathOf(stub)} />
-            <circle cx={stub[0]?.x} cy={y} r={mark.w >= 20 ? 3 : 1.5} />
+            <circle cx={stub[0]?.x} cy={y} r={mark.w >= 20 ? 2.5 : 1.5} />
           </g>
         );
       })}
@@ -202,7 +210,24 @@ function Count({ row }: { readonly row: Row }) {
   const count =
     desired === undefined ? object?.kind === 'Job' && object.summary : `${ready}/${desired}`;
   const progress = desired === undefined || ready === desired ? 'settled' : 'changing';
-  return count && <span data-state={isFailing(row) ? 'failing' : progress}>{count}</span>;
+  const hasNone = ready === 0 && progress === 'changing' && !isStarting(row, false);
+  return (
+    count && <span data-state={isFailing(row) || hasNone ? 'failing' : progress}>{count}</span>
+  );
+}
+
+/** The place of the user's first app, across the nodes. */
+function Reserved() {
+  const say = useSay();
+  const { columns, fit } = useLayout();
+  const x = Math.min(...columns.map(({ well }) => well.x)) + 6;
+  const w = Math.max(...columns.map(({ well }) => right(well))) - 6 - x;
+
+  return (
+    <p className={css.reserved} style={styleOf({ x, y: 0, w, h: fit.podHeight ?? podHeight })}>
+      {say(headings.reserved())}
+    </p>
+  );
 }
 
 function RowLabel({
@@ -218,10 +243,11 @@ function RowLabel({
   if (label.w === 0) return null;
 
   const style = styleOf({ ...label, y: label.y - y });
-  if (kind === 'reserved' || kind === 'coming')
+  if (kind === 'reserved') return <Reserved />;
+  if (kind === 'coming')
     return (
-      <p className={css.reserved} style={{ ...style, height: 'auto' }}>
-        {kind === 'coming' ? label.lines.join('\n') : say(headings.reserved())}
+      <p className={css.coming} style={{ ...style, height: 'auto' }}>
+        {label.lines.join('\n')}
       </p>
     );
 
@@ -268,7 +294,7 @@ function RowLabel({
 function Heading({ placed: { row, y, label, marks, heading } }: RowProps) {
   const page = usePage();
   const say = useSay();
-  const { width, columns } = useLayout();
+  const { width } = useLayout();
   const { isFolded = false, prefix = '' } = heading ?? {};
   const Chevron = isFolded ? ChevronRight : ChevronDown;
   const word = say(headings.namespace());
@@ -277,26 +303,20 @@ function Heading({ placed: { row, y, label, marks, heading } }: RowProps) {
   const free = (marks.length > 0 ? room : label.w) - measure(row.name, true) - 16;
 
   return (
-    <>
-      <i
-        className={css.rule}
-        style={{ width: (columns.at(-1)?.x ?? 0) + (columns.at(-1)?.w ?? 0) }}
-      />
-      <button
-        type="button"
-        className={css.heading}
-        style={{ top: label.y - y, height: label.h, maxWidth: room }}
-        title={`${word} ${row.name}`}
-        aria-expanded={!isFolded}
-        data-namespace={row.name}
-        onClick={() => page.focus[isFolded ? 'open' : 'fold'](row.elementId)}
-      >
-        <Chevron size={12} strokeWidth={2.5} aria-hidden="true" />
-        {free >= measure(word) + (isFolded ? 26 : 0) && <span>{word}</span>}
-        <b>{free < 0 ? row.name.replace(/(?<!^kube)-system$/, '') : row.name}</b>
-        {label.hasCount && free >= 28 && <Count row={row} />}
-        {prefix !== '' && <span>{prefix}*</span>}
-      </button>
-    </>
+    <button
+      type="button"
+      className={css.heading}
+      style={{ top: label.y - y, height: label.h, maxWidth: room }}
+      title={`${word} ${row.name}`}
+      aria-expanded={!isFolded}
+      data-namespace={row.name}
+      onClick={() => page.focus[isFolded ? 'open' : 'fold'](row.elementId)}
+    >
+      <Chevron size={12} strokeWidth={2.5} aria-hidden="true" />
+      {free >= measure(word) + (isFolded ? 26 : 0) && <span>{word}</span>}
+      <b>{free < 0 ? row.name.replace(/(?<!^kube)-system$/, '') : row.name}</b>
+      {label.hasCount && free >= 28 && <Count row={row} />}
+      {prefix !== '' && <span>{prefix}*</span>}
+    </button>
   );
 }

@@ -4,6 +4,7 @@ import type { Segment } from '#scene/map/layer.ts';
 import { usePage } from '../../../store/use-page.ts';
 import { colorOfWorkload } from '../content/colors.ts';
 import type { Text } from '../layout/plan.ts';
+import { colored } from '../../../design/colored.ts';
 import css from './rows.module.css';
 
 const icons = {
@@ -25,7 +26,7 @@ function Bar({ segments }: { readonly segments: readonly Segment[] }) {
           title={typeof of === 'string' ? undefined : of.name}
           style={{
             width: `${100 * share}%`,
-            background: typeof of === 'string' ? undefined : colorOfWorkload(page, of),
+            background: typeof of === 'string' ? undefined : `var(--${colorOfWorkload(page, of)})`,
           }}
         />
       ))}
@@ -34,7 +35,8 @@ function Bar({ segments }: { readonly segments: readonly Segment[] }) {
 }
 
 export function Texts({ texts }: { readonly texts: readonly Text[] }) {
-  return texts.map(({ whole, lines, tone, icon, showsIcon, bar, isStatus }, at) => {
+  const { scene } = usePage();
+  return texts.map(({ whole, lines, tone, icon, showsIcon, bar, isStatus, version }, at) => {
     const Icon = showsIcon && icon && icons[icon];
     return (
       <span
@@ -43,6 +45,8 @@ export function Texts({ texts }: { readonly texts: readonly Text[] }) {
         title={lines.length > 1 ? whole : undefined}
         data-fact={isStatus ? 'status' : (icon ?? '')}
         data-tone={tone}
+        data-version={version}
+        style={version === undefined ? undefined : colored(scene.versionColor(version))}
       >
         {Icon && <Icon size={12} aria-hidden="true" />}
         {lines.map((line, index) => (
