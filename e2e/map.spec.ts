@@ -139,14 +139,37 @@ test('a worker that is powered off by keyboard fails requests, and its countdown
     'broken',
   );
   await expect(stubs, "the control plane hasn't noticed yet").toHaveCount(3);
+  await expect(page.locator('[data-workload="shop/web"]')).toContainText('2/3');
+  await expect(page.locator('[data-pod^="shop/web"][data-pod-look="down"]')).toContainText('down');
 
   await terrarium.press('page:time.play');
   await expect.poll(failures).toContain('unreachable');
   await terrarium.skipCountdown();
   await expect(stubs).toHaveCount(2);
   await expect(page.locator('[data-service="shop/cart"]')).toHaveAttribute('data-empty', 'true');
-  await expect(page.locator('#cluster [data-countdown="toleration"]')).toHaveCount(2);
+  await expect(page.locator('#cluster [data-countdown="toleration"]')).toHaveCount(1);
   await expect.poll(failures).toContain('no-endpoints');
+});
+
+test("a small laptop has all of the shop's rows in a layer, and a request starts among the visitors", async ({
+  terrarium,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+
+  for (const name of ['Network', 'Resources']) {
+    await page.locator('[data-choose-layer]').click();
+    await page.getByRole('menuitemcheckbox', { name }).click();
+    await expect(page.locator('#cluster')).toHaveAttribute('data-layer', name.toLowerCase());
+    await expect(terrarium.pods('ready', 'shop/cart')).toBeInViewport({ ratio: 1 });
+  }
+
+  await terrarium.panel('browser');
+  await terrarium.press('desk:browser.follow');
+  await expect(page.locator('[data-app-client]')).toHaveText('curl');
+  await expect(terrarium.machine('laptop')).toHaveText('kubectl');
 });
 
 test('nothing moves through a rollout, three failures and their repair', async ({

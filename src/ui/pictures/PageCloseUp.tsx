@@ -41,6 +41,7 @@ export function PageCloseUp({
         const root = page.story.state.openStory?.story.root;
         if (root !== undefined) tell(page, root, step);
       },
+      workloadColor: (namespace, name) => page.scene.workloadColor(namespace, name),
       isOld: (pod) => isOld(pod, page.apps.state.spaces),
       colorOf({ key }) {
         const pod = page.scene.state.podsByElementId.get(podElementId(key));

@@ -33,6 +33,7 @@ export interface RolloutColumn {
 /** The latest change to a Deployment's pod template, and its pods since then. */
 export interface RolloutModel {
   readonly name: 'rollout';
+  readonly namespace: string;
   readonly deployment: string;
   readonly replicas: number;
   /** Undefined for the Recreate strategy, which has no limits. */
@@ -175,6 +176,7 @@ export function rolloutModel(
   const visitors = visitorBuckets(snapshot, startMs, 1000, ref);
   return {
     name: 'rollout',
+    namespace: deployment.metadata.namespace ?? '',
     deployment: name,
     replicas,
     limits: isRollingUpdate(deployment)

@@ -226,6 +226,7 @@ describe('rollout', () => {
   };
   const model: Model<'rollout'> = {
     name: 'rollout',
+    namespace: 'default',
     deployment: 'web',
     replicas: 4,
     limits: { maxPods: 5, minReady: 3 },

@@ -10,6 +10,7 @@ export interface CloseUpHost {
   readonly Overview?: ComponentType<{ readonly of: string }>;
   /** The name of a color in design/tokens.css. The page gives pods the colors of the map. */
   readonly colorOf?: (pod: PodTile) => string;
+  readonly workloadColor?: (namespace: string, name: string) => string;
   /** Whether the pod belongs to an earlier revision. */
   readonly isOld?: (pod: PodTile) => boolean;
   /** With these handlers, etcd members, candidates, pods and labels become buttons. */

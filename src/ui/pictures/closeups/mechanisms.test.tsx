@@ -535,6 +535,7 @@ describe('rollout', () => {
   });
   const model: Model<'rollout'> = {
     name: 'rollout',
+    namespace: 'default',
     deployment: 'web',
     replicas: 3,
     limits: { maxPods: 4, minReady: 2 },

@@ -1,5 +1,5 @@
 // Draws one lane of the timeline: its name, and its states, requests or levels along the axis.
-import { use, type CSSProperties } from 'react';
+import { use } from 'react';
 import { X } from 'lucide-react';
 import { joinRuns, lengthOf, overlaps } from '#scene/history/request-counts.ts';
 import type { Bucket, Lane, LevelLane, RequestLane, StateLane } from '#scene/timeline/model.ts';
@@ -7,6 +7,7 @@ import { useSay } from '../../i18n/say.ts';
 import { rowsOf, stackLabels, widthOf } from './axis.ts';
 import { AxisContext, Bar, Chart, leftOf, placeOn, Span } from './parts.tsx';
 import { duration, texts } from './texts.ts';
+import { colored } from '../../design/colored.ts';
 import css from './timeline.module.css';
 
 /** With more runs of failures than this, neighbors share a label. */
@@ -16,18 +17,18 @@ const sliverWidth = 0.2;
 
 interface LaneProps {
   readonly lane: Lane;
-  /** A CSS color for its pods. */
+  /** The name of its pods' color. */
   readonly color?: string | undefined;
 }
 
-export function LaneView({ lane, color }: LaneProps) {
+export function LaneView({ lane, color = 'owner-0' }: LaneProps) {
   const say = useSay();
   const { id, kind, name, note, isFirst } = lane;
 
   return (
     <div
       className={css.lane}
-      style={{ '--pod': color } as CSSProperties}
+      style={colored(color)}
       data-lane={id}
       data-shape={kind}
       data-first={isFirst}

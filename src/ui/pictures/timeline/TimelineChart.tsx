@@ -124,9 +124,9 @@ function GroupView({ group, open, colorOf, onToggle }: ChartProps & { readonly g
   const { id, title, workload, lanes, summary } = group;
   const isOpen = open.has(id);
   const own = (workload && colorOf?.(workload)) ?? 'owner-0';
-  // As on the map, a workload has one color, and its earlier revisions are gray.
+  // A workload has its color from the map, and its earlier revisions are gray.
   const newest = Math.max(...lanes.map(({ revision = 0 }) => revision));
-  const colorAt = ({ revision = newest }: Lane) => `var(--${revision === newest ? own : 'cold'})`;
+  const colorAt = ({ revision = newest }: Lane) => (revision === newest ? own : 'cold');
 
   const label = !isOpen && workload !== undefined ? workload.name : say(title);
   const Icon = isOpen ? ChevronDown : ChevronRight;

@@ -1,8 +1,11 @@
 // Draws a rolling update as columns of old and new pods, between lines marking its two limits.
+import { use } from 'react';
 import { defineTexts } from '#actions/text.ts';
 import type { RolloutColumn, RolloutModel } from '#scene/closeups/workloads/rollout.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { commonTexts, percent } from '../parts.tsx';
+import { colored } from '../../../design/colored.ts';
+import { HostContext } from '../context.ts';
 import parts from '../parts.module.css';
 import css from './rollout.module.css';
 
@@ -47,6 +50,7 @@ const sizeOf = (column: RolloutColumn): number =>
 export function Rollout({ model }: { readonly model: RolloutModel }) {
   const say = useSay();
   const { columns, limits, replicas, images, lostRequests } = model;
+  const color = use(HostContext).workloadColor?.(model.namespace, model.deployment) ?? 'owner-0';
   const top = Math.max(1, replicas, limits?.maxPods ?? 0, ...columns.map(sizeOf));
   const isTiled = top <= maxTiles;
   const shownKinds = kinds.filter(
@@ -61,7 +65,7 @@ export function Rollout({ model }: { readonly model: RolloutModel }) {
     shownKinds.map((kind) => `${say(kindTexts[kind]())}: ${column[kind]}`).join(', ');
 
   return (
-    <div className={css.rollout}>
+    <div className={css.rollout} style={colored(color)}>
       <p className={css.head}>
         <span className={parts.title}>{model.deployment}</span>
         {images !== undefined && (

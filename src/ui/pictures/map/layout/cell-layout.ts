@@ -192,7 +192,7 @@ export function shapeOf(
   const fitting = [withSigns, room].find((perLine) => most <= perLine * maxLines) ?? 0;
   return {
     perLine: Math.min(most, fitting),
-    podHeight: most <= fitting ? tallest : podHeight,
+    podHeight: most <= fitting || fitting === 0 ? tallest : podHeight,
     height: Math.max(tallest, reserved * (podHeight + lineGap) - lineGap),
   };
 }
@@ -239,14 +239,22 @@ function withWord(mark: PodMark, { say }: MapContent): PodMark {
   const status = say(podWords[look]());
   const room = mark.w - measure(status) - 16;
   const name = fittingName(pod, mark.row, 0);
-  return measure(name, true) <= room ? { ...mark, name, status } : mark;
+  if (measure(name, true) <= room) return { ...mark, name, status };
+
+  const fitsBelow = mark.h >= 2 * lineHeight + 2 && room >= 0;
+  return fitsBelow
+    ? { ...mark, texts: [{ whole: status, lines: [status], isStatus: true }] }
+    : mark;
 }
+
+/** The y of something compact that is level with taller pods. */
+const middleOf = ({ y }: Area, shape: RowShape) => y + (shape.podHeight - podHeight) / 2;
 
 function placeInShape(row: Row, pods: readonly PodRecord[], area: Area, shape: RowShape) {
   const { perLine } = shape;
   const room = (area.w + gap) / perLine - gap;
   if (perLine === 0 || room < minNamedWidth - 10)
-    return placeSquares(pods, () => row, { ...area, h: podHeight });
+    return placeSquares(pods, () => row, { ...area, y: middleOf(area, shape), h: podHeight });
 
   return placeNamed(row, pods, area, perLine, shape.podHeight).map((mark) =>
     podLook(mark.pods[0]) === 'failing' ? withStatus(mark, perLine === 1 ? room : mark.w) : mark,
@@ -275,7 +283,7 @@ function placeWithTimers(
       );
       const shorter = placeInShape(row, pods, { ...area, w: room }, oneLine);
       const x = right(shorter.at(-1) as PodMark) + gap;
-      const y = area.y + (shape.podHeight - podHeight) / 2;
+      const y = middleOf(area, shape);
       return { marks: shorter, timers: [{ x, y, w, h: podHeight, pods: timed }] };
     });
 

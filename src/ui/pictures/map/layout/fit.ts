@@ -167,7 +167,9 @@ function growPods(content: MapContent, size: Size, fit: Fit, { current }: FitOpt
     return layout.height + opening + wrapping <= height;
   };
 
-  const most = current === undefined ? Infinity : (current.podHeight ?? 0);
+  // They grow again only when the rows move anyway.
+  const keepsStill = current?.areExtrasFolded === fit.areExtrasFolded;
+  const most = keepsStill ? (current.podHeight ?? 0) : Infinity;
   return { ...fit, podHeight: roomyPodHeights.find((each) => each <= most && hasRoom(each)) };
 }
 

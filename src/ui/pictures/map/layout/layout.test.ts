@@ -16,7 +16,7 @@ import { cellsOf } from './node-layout.ts';
 import type { MapLayout } from './plan.ts';
 import { columnOf, routeBetween, routeOfCall } from '../motion/routes.ts';
 import { rowsOf, withComing } from '../content/rows.ts';
-import { stopFor, viewAt } from './scrolling.ts';
+import { isScrolledAway, stopFor, viewAt } from './scrolling.ts';
 import { content as plainContent, object, ownedBy, pod, service } from '../testing/literals.ts';
 import { measure } from './wrap.ts';
 
@@ -423,6 +423,19 @@ describe('who gets the space', () => {
     );
   });
 
+  it('has tall pods only while all rows fit', () => {
+    const heightFor = (names: string[]) => layOut(withShop(names), size).rows.at(-1)?.marks[0]?.h;
+    expect(heightFor(['a'])).toBeGreaterThan(22);
+    expect(heightFor(many)).toBe(22);
+  });
+
+  it('knows which pods are scrolled out of view', () => {
+    const layout = layOut(withShop(many), size);
+    const pods = layout.rows.at(-1)?.row.pods ?? [];
+    expect(isScrolledAway(layout, 0, pods)).toBe(true);
+    expect(isScrolledAway(layout, stopFor(layout, layout.rowsHeight), pods)).toBe(false);
+  });
+
   it('shows nine workloads at 1280x720', () => {
     const { rowsHeight, window } = layOut(withShop(many.slice(0, 9)), size);
     expect(rowsHeight).toBeLessThanOrEqual(window.h);
@@ -559,6 +572,15 @@ describe('who gets the space', () => {
       expect(findDefects(failing)).toEqual([]);
     },
   );
+
+  it.each([
+    ['down', 'down', 0],
+    ['starting', 'not ready', 0],
+    ['running', undefined, 1],
+  ] as const)('draws and counts a pod that is reported Ready and is %s', (actual, word, ready) => {
+    const [mark] = marksOn([1], { mark: 'ready', actual });
+    expect([mark?.status, mark?.row.ready]).toEqual([word, ready]);
+  });
 
   it('keeps the name of a pod with a countdown', () =>
     expect(marksOn([2, 1], { mark: 'ready' }).map(({ name }) => name)).toContain('db-0'));

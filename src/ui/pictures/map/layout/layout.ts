@@ -14,7 +14,7 @@ import { bottom, clamp, right } from './geometry.ts';
 import { layoutLane, pullEdges } from './lane-layout.ts';
 import { columnHeights, createColumn, layoutAgents } from './node-layout.ts';
 import { notesIndent, placeColumns, type ColumnPlace } from './node-layout.ts';
-import { keepTiles, type Band, type Column, type Frame } from './plan.ts';
+import { insetOf, keepTiles, type Band, type Column, type Frame } from './plan.ts';
 import type { MapLayout, Note, PlacedRow, Tile } from './plan.ts';
 import { placeRows } from './row-layout.ts';
 import type { Row } from '../content/rows.ts';
@@ -115,7 +115,12 @@ function nodeNotesOf(
     .map((place) => {
       const [name] = place.machines;
       const indent = shows(content.focus, 'agents') ? notesIndent(place) : 8;
-      return noteOf(name, details?.nodes[name] ?? [], place.x + indent, place.w - indent - 4);
+      return noteOf(
+        name,
+        details?.nodes[name] ?? [],
+        place.x + indent,
+        place.w - indent - insetOf(place),
+      );
     })
     .filter(({ h }) => h > 0);
   const legend = details?.legend;

@@ -189,5 +189,5 @@ export interface Frame {
 /** The margin inside a machine of this width. */
 export function insetOf({ w }: Pick<Rect, 'w'>): number {
   if (w > 210) return 8;
-  return w > 180 ? 6 : 4;
+  return w > 180 ? 5 : 4;
 }

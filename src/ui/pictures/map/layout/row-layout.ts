@@ -90,7 +90,7 @@ function stubOf(mark: PodMark, y: number, others: readonly Rect[]): Line {
   ];
 }
 
-/** `labelBottom` and `cellsBottom` are where the row's label and its pods end. A closed row has placed its `first` handle. */
+/** `labelBottom` and `cellsBottom` are where the row's label and its pods end. A row may have placed its `first` handle. */
 function placeLines(
   row: Row,
   placed: Pick<PlacedRow, 'marks' | 'timers' | 'notes'>,
@@ -129,7 +129,7 @@ function placeLines(
     });
 
     const own = line.services.flatMap(({ id }) => content.details?.services[id] ?? []);
-    const area = { x: indent, y: bottom(handle) + 1, w: side - 8 - indent };
+    const area = { x: indent, y: Math.max(bottom(handle), labelBottom) + 1, w: side - 8 - indent };
     const [note] = noteOf(line.services[0].id, own, area, 'service', context);
     if (note !== undefined) facts.push(note);
 
@@ -334,6 +334,22 @@ function placeSummary(
   return placed;
 }
 
+/** A row in a layer has its first Service beside its name if that fits, which saves a line. */
+function placeLayerLabel(
+  row: Row,
+  prefix: string,
+  y: number,
+  isOpen: boolean,
+  context: RowContext,
+) {
+  const { label, nameEnd, countWidth } = placeLabel(row, prefix, y, context);
+  const [line] = row.lines;
+  const handle = line && placeHandle(line, row, nameEnd + countWidth, y + 2, context);
+  if (isOpen || handle === undefined || handle.x < nameEnd + countWidth) return { label };
+
+  return { label: { ...label, w: handle.x }, handle };
+}
+
 /** An open row has a header with its buttons. A row in a layer keeps its label. */
 function placeRowWithCards(
   row: Row,
@@ -344,7 +360,7 @@ function placeRowWithCards(
 ): PlacedRow {
   const { content, columns, side } = context;
   const details = content.details?.rows[row.elementId];
-  const { label } = placeLabel(row, prefix, y, context);
+  const { label, handle } = placeLayerLabel(row, prefix, y, isOpen, context);
   const countBottom = bottom(label) + (label.isCountBelow ? belowHeight : 0);
 
   // A picture that leaves things out is about the pods, and not about their lack of an owner.
@@ -379,10 +395,12 @@ function placeRowWithCards(
     labelBottom,
     cellsBottom,
     context,
+    handle,
   );
 
   const placed = { row, y, label, marks, lines, timers: [], notes: [...notes, ...facts] };
-  if (!hasFrame) return { ...placed, h: end - y + 3, hasRule: lines.length > 0 };
+  if (!hasFrame)
+    return { ...placed, h: end - y + (handle ? 5 : 3), hasRule: lines.length > (handle ? 1 : 0) };
 
   const w = right(columns.at(-1) ?? { x: side, w: 0 }) + 2;
   const frame = { x: 0, y: y + 2, w, h: end + 2 - y, headerHeight: headerBottom - y - 2 };

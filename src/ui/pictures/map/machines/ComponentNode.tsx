@@ -134,7 +134,7 @@ interface FaceProps extends PartLook, Omit<ComponentProps, 'machine'> {
 const [roleWidth, logWidth] = [112, 160];
 
 const fits = (label: string, width: number, hasMark: boolean) =>
-  measure(label, true) * 0.96 <= width - 3 - (hasMark ? 17 : 0);
+  measure(label, true) * 0.96 <= width - 3 - (hasMark ? 19 : 0);
 
 /** The longest name that fits beside the tile's mark. Undefined if none does. */
 function labelOf({ program, name, process, tone, wait, hasPeers, width }: FaceProps, say: Say) {

@@ -175,7 +175,7 @@ function OverEdges({ box, machine, children }: OverEdgesProps) {
 function Eviction({ column }: { readonly column: Column }) {
   const shared = useScene(useShallow((scene) => sharedEvictions(scene, column.machines[0])));
   const wait = useWait((each) => shared.includes(each));
-  return wait && <Countdown wait={wait} isBrief={column.w < 110} className={css.eviction} />;
+  return wait && <Countdown wait={wait} isBrief={column.w < 88} className={css.eviction} />;
 }
 
 /** The power button. While a story shows the scheduler's choice, whether this node passed its filters. */

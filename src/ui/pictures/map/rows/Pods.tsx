@@ -28,7 +28,7 @@ interface PodProps extends Rect, Pick<PodMark, 'form' | 'name' | 'status' | 'tim
   readonly hasRoomForSign: boolean;
   /** Another waiting pod is drawn in the same place. */
   readonly isCovered: boolean;
-  /** Only a card has them. */
+  /** What it says below its name. */
   readonly texts: PodMark['texts'] | undefined;
 }
 

@@ -114,7 +114,7 @@ export function RowView({ placed, isQuiet, showsVersions }: RowProps & RowOption
                   key={pod.id}
                   pod={pod}
                   {...look}
-                  texts={look.form === 'card' ? texts : undefined}
+                  texts={texts.length > 0 ? texts : undefined}
                   color={showsVersions ? colorOfImages(page, pod) : colorOf(page, own, pod)}
                   isOld={!showsVersions && own.oldPods.has(pod.id)}
                   hasRoomForSign={!cramped.has(look.w)}

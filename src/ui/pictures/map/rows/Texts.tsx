@@ -1,5 +1,5 @@
 // The facts of a layer or an open row, in the lines into which the layout broke them.
-import { Box, Database, FileText, KeyRound, Shield } from 'lucide-react';
+import { Container, Database, FileText, KeyRound, Shield } from 'lucide-react';
 import type { Segment } from '#scene/map/layer.ts';
 import { usePage } from '../../../store/use-page.ts';
 import { colorOfWorkload } from '../content/colors.ts';
@@ -8,7 +8,7 @@ import { colored } from '../../../design/colored.ts';
 import css from './rows.module.css';
 
 const icons = {
-  container: Box,
+  container: Container,
   config: FileText,
   secret: KeyRound,
   volume: Database,
