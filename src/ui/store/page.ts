@@ -123,6 +123,9 @@ export class Page {
 
     // A story is read in Activity, beside the picture.
     this.story.subscribe((now, before) => {
+      const hasEnded = isStepping(before) && !isStepping(now);
+      if (hasEnded && this.lesson.state.phase !== 'list') this.view.showTab('card');
+
       if (!isStepping(now) || isStepping(before)) return;
       this.view.enlarge(undefined);
       this.view.showTab('activity');

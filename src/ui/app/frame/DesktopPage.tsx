@@ -18,7 +18,7 @@ import { Card, useCardName } from './Card.tsx';
 import { FailureButtons } from './FailureButtons.tsx';
 import { OtherTab, Pane } from './Pane.tsx';
 import { Split } from './Split.tsx';
-import { useHasDock, useHasPlayer, useTabs } from './use-tabs.ts';
+import { useHasDock, useHasPlayer, useIsExplaining, useTabs } from './use-tabs.ts';
 import css from './frame.module.css';
 
 const loadLessonFrame = () => import('./LessonFrame.tsx');
@@ -66,8 +66,8 @@ export function DesktopPage() {
   );
 }
 
-const CardPane = () => (
-  <aside className={css.card} data-card={useCardName()}>
+const CardPane = ({ isHidden = false }: { readonly isHidden?: boolean }) => (
+  <aside className={css.card} hidden={isHidden} data-card={useCardName()}>
     <Card />
   </aside>
 );
@@ -75,7 +75,7 @@ const CardPane = () => (
 /** The card has the whole column, until a tool opens below it. */
 const CardColumn = ({ hasTools }: { readonly hasTools: boolean }) => (
   <div className={css.upper}>
-    <CardPane />
+    <CardPane isHidden={useIsExplaining() && hasTools} />
     {hasTools && (
       <Part name="lesson">
         <ToolPane />

@@ -11,8 +11,9 @@ import { columnTabs, frontOf } from '../../store/frame/tabs.ts';
 import { useLessonControls, useNeedsTerminal } from '../../store/lesson/lesson-controls.ts';
 import { useLesson, usePage, useView } from '../../store/use-page.ts';
 import { OtherTab, Pane } from './Pane.tsx';
-import { useHasPlayer, useTabs } from './use-tabs.ts';
+import { useHasPlayer, useIsExplaining, useTabs } from './use-tabs.ts';
 import { deskLabels } from '../../labels/desk.ts';
+import { leaveStory } from '../../store/activity/story-navigation.ts';
 import css from './lesson-frame.module.css';
 
 const texts = defineTexts('lessonFrame', {
@@ -90,21 +91,26 @@ function useOpenTool() {
   return front === 'card' ? undefined : front;
 }
 
-/** Details, Explain and the other tools open below the instruction. */
+/** Details and the other tools open below the instruction, and Explain in its place. */
 export function ToolPane() {
-  const { view } = usePage();
+  const page = usePage();
   const say = useSay();
   const tool = useOpenTool();
+  const isExplaining = useIsExplaining();
   if (tool === undefined) return null;
 
   const closeButton = (
-    <IconButton label={say(texts.close())} onClick={() => view.showTab('card')} data-close-tool>
+    <IconButton
+      label={say(texts.close())}
+      onClick={() => (isExplaining ? leaveStory(page) : page.view.showTab('card'))}
+      data-close-tool
+    >
       <X size={16} />
     </IconButton>
   );
 
   return (
-    <div className={css.tool}>
+    <div className={css.tool} data-whole={isExplaining}>
       <Pane tabs={[tool]} closeButton={closeButton} />
     </div>
   );

@@ -3,7 +3,7 @@ import { useLessonControls } from '../../store/lesson/lesson-controls.ts';
 import { isInExam, isWithoutPicture } from '../../store/lesson/lesson-state.ts';
 import { useShownProblems } from '../../store/picture/shown-problems.ts';
 import { isStepping } from '../../store/activity/story-store.ts';
-import { allTabs, type Tab } from '../../store/frame/tabs.ts';
+import { columnTabs, frontOf, allTabs, type Tab } from '../../store/frame/tabs.ts';
 import { useActivity, useLesson, useStory, useView } from '../../store/use-page.ts';
 import { useCardName } from './Card.tsx';
 import { useIsWide } from '../../design/wide.ts';
@@ -52,4 +52,10 @@ export function useHasDock(): boolean {
   const isTaking = useLesson(({ phase }) => phase !== 'list');
   const isCramped = useView((view) => view.isCramped);
   return useCardName() === 'lesson' && isTaking && !isCramped;
+}
+
+/** Whether a story's step is in front in a lesson's column. A laptop has no room for the card too. */
+export function useIsExplaining(): boolean {
+  const isInFront = useView(({ recent }) => frontOf(recent, columnTabs) === 'activity');
+  return useStory(isStepping) && isInFront;
 }

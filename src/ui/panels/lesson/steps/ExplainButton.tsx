@@ -3,10 +3,11 @@ import { defineText } from '#actions/text.ts';
 import { actionsBetween } from '#lesson/on-call.ts';
 import { Button } from '../../../design/Button.tsx';
 import { useSay } from '../../../i18n/say.ts';
-import { retell } from '../../../store/activity/story-navigation.ts';
+import { leaveStory, retell } from '../../../store/activity/story-navigation.ts';
 import { useLesson, usePage, useRun } from '../../../store/use-page.ts';
 
 const label = defineText('lesson.explain', 'Explain');
+const endLabel = defineText('lesson.endExplanation', 'Back to the lesson');
 
 export function ExplainButton() {
   const page = usePage();
@@ -19,4 +20,10 @@ export function ExplainButton() {
       {say(label())}
     </Button>
   );
+}
+
+export function EndExplanation() {
+  const page = usePage();
+  const say = useSay();
+  return <Button onClick={() => leaveStory(page)}>{say(endLabel())}</Button>;
 }

@@ -12,7 +12,7 @@ import { Task } from './Task.tsx';
 import { AskBox, GuessBox, orderForm } from './AskBox.tsx';
 import { DemoEdits } from './DemoEdits.tsx';
 import { EarlierSteps } from './EarlierSteps.tsx';
-import { ExplainButton } from './ExplainButton.tsx';
+import { EndExplanation, ExplainButton } from './ExplainButton.tsx';
 import { Goals } from '../goals/Goals.tsx';
 import { lastEntryId } from '../lesson-cluster.ts';
 import css from '../lesson.module.css';
@@ -413,6 +413,8 @@ function MainButton({ isDone, isLast }: MainButtonProps) {
     nextStep(page);
   };
 
+  // The player's Next is the story's, and a second one would be mistaken for it.
+  if (hasStory && page.can.showActivity) return <EndExplanation />;
   if (!isDone && canCheck) return <CheckButton />;
   if (!isDone && !isPlaying)
     return (
