@@ -43,6 +43,15 @@ test('a zip file is unpacked, and what cannot come in is named', async () => {
   ]);
 });
 
+test('backslashes in a zip file separate folders', async () => {
+  const text = strToU8('a');
+  const zip = zipSync({ 'w\\': new Uint8Array(), 'w\\QQ\\w.yaml': text, '..\\c': text });
+  expect(await readIncoming([file('a.zip', zip)])).toEqual({
+    files: [{ name: 'w/QQ/w.yaml', text: 'a' }],
+    leftOut: [{ name: '../c', why: 'unreadable' }],
+  });
+});
+
 /** Makes every entry of a zip file's directory claim that it unpacks to ten bytes. */
 function understated(zip: Uint8Array): Incoming {
   const bytes = Buffer.from(zip);

@@ -20,6 +20,9 @@ function decodeText(bytes: Uint8Array, encoding: string): string | undefined {
   return /^[ -~ㄱ-ㅣ가-힣]*$/.test(korean) ? korean : undefined;
 }
 
+/** Some Windows tools separate folders with backslashes. */
+const nameOf = ({ filename }: FileEntry): string => filename.replaceAll('\\', '/');
+
 /**
  * Returns the files that the zip file's directory lists and `admits` accepts, by name.
  * @throws if the zip file is damaged, or as soon as a file exceeds its declared size.
@@ -40,14 +43,14 @@ export async function unzip(
   let count = 0;
   for await (const entry of reader.getEntriesGenerator()) {
     const size = Math.max(entry.compressedSize, entry.uncompressedSize);
-    if (!entry.directory && admits(entry.filename, size)) admitted.push(entry);
+    if (!entry.directory && !nameOf(entry).endsWith('/') && admits(nameOf(entry), size)) admitted.push(entry);
     if (++count % entriesPerTask === 0) await new Promise((resolve) => setTimeout(resolve));
   }
 
   const files = new Map<string, Uint8Array>();
   const checks = { checkCrc32: true, checkOverlappingEntry: true };
   for (const entry of admitted)
-    files.set(entry.filename, await entry.getData(new Uint8ArrayWriter(), checks));
+    files.set(nameOf(entry), await entry.getData(new Uint8ArrayWriter(), checks));
 
   return files;
 }
