@@ -44,6 +44,7 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
           {say(uiLabels['app.skip']())}
         </a>
       )}
+      {page.can.showActivity && <h1 className="visually-hidden">Terrarium</h1>}
       <span className={css.brand} translate="no">
         <Logo /> {!compact && 'Terrarium'}
       </span>

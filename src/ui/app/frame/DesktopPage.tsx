@@ -59,17 +59,17 @@ export function DesktopPage() {
   return (
     <div className={css.desktop} data-projector={isProjector}>
       <TopBar />
-      <div className={css.desk} data-collapsed={isCollapsed}>
+      <main className={css.desk} data-collapsed={isCollapsed}>
         <Split id="frame" orientation="horizontal" panes={columns} />
-      </div>
+      </main>
     </div>
   );
 }
 
 const CardPane = ({ isHidden = false }: { readonly isHidden?: boolean }) => (
-  <aside className={css.card} hidden={isHidden} data-card={useCardName()}>
+  <div className={css.card} hidden={isHidden} data-card={useCardName()}>
     <Card />
-  </aside>
+  </div>
 );
 
 /** The card has the whole column, until a tool opens below it. */
@@ -174,10 +174,10 @@ function PlainTools() {
   ];
 
   return (
-    <main className={css.tools}>
+    <div className={css.tools}>
       <Split id="tools" orientation="horizontal" panes={panes} />
       <DeskNotices />
-    </main>
+    </div>
   );
 }
 
@@ -194,13 +194,13 @@ const Stage = memo(function Stage() {
 
   return (
     <div className={css.stage} data-has-dock={hasDock}>
-      <main className={css.ground} inert={isCovered}>
+      <div className={css.ground} inert={isCovered}>
         <Picture
           insets={{ ...nothingCovered, bottom: spare, spare }}
           fitsRoom={isFreePlay}
           scale={isProjector ? projectorZoom : 1}
         />
-      </main>
+      </div>
       <Caption tellsStep={!isActivityShown} notices={<DeskNotices isInCaption />} />
       {hasDock && (
         <Part name="terminal">
