@@ -113,7 +113,17 @@ function identify({ frames }: Footage, script: Script) {
 
 /** Carries the author's words and cuts from one recording of a draft to the next. */
 export class CaptionEdits {
-  private readonly edits = new Map<string, { caption: string | undefined; isCut: boolean }>();
+  private readonly edits: Map<string, SavedCaptions[string]>;
+
+  constructor(saved: SavedCaptions = {}) {
+    this.edits = new Map(Object.entries(saved));
+  }
+
+  /** Only what the author has changed. */
+  save(): SavedCaptions {
+    const changed = [...this.edits].filter(([, edit]) => edit.caption !== undefined || edit.isCut);
+    return Object.fromEntries(changed);
+  }
 
   /** Notes where the script differs from our own captions for its footage. */
   read(footage: Footage, script: Script): void {
@@ -151,3 +161,8 @@ export class CaptionEdits {
     });
   }
 }
+
+/** An author's edits, by the id of their segment. */
+export type SavedCaptions = Readonly<
+  Record<string, { readonly caption?: string | undefined; readonly isCut: boolean }>
+>;

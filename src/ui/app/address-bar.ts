@@ -7,6 +7,8 @@ import type { Page } from '../store/page.ts';
 interface Marks {
   readonly visit?: string;
   readonly learn?: 'open' | 'closed' | undefined;
+  /** Likewise for dialogs, which share one entry. */
+  readonly isForDialogs?: boolean | undefined;
 }
 
 const currentMarks = (): Marks => history.state ?? {};
@@ -45,6 +47,9 @@ export class AddressBar {
     const followLearn = () => queueMicrotask(() => this.markLearn());
     page.view.subscribe((now, before) => now.card !== before.card && followLearn());
     page.lesson.subscribe((now, before) => now.phase !== before.phase && followLearn());
+    page.view.subscribe(({ dialog }, before) => {
+      if (dialog !== undefined && before.dialog === undefined) this.markDialog();
+    });
   }
 
   /** After Back or Forward between two entries of the cluster that is shown: where the user has arrived. */
@@ -54,6 +59,12 @@ export class AddressBar {
     return learn === 'open' ? 'learn' : 'cluster';
   }
 
+  private markDialog(): void {
+    const marks = currentMarks();
+    if (this.arrivals === 0 && marks.isForDialogs !== true)
+      writeEntry('pushState', { ...marks, isForDialogs: true });
+  }
+
   private markLearn(): void {
     const { lesson, view } = this.page;
     if (this.arrivals > 0 || lesson.state.phase !== 'list') return;
@@ -61,7 +72,7 @@ export class AddressBar {
     const marks = currentMarks();
     const learn = view.state.card === 'lessons' ? 'open' : 'closed';
     if (marks.learn !== undefined) writeEntry('replaceState', { ...marks, learn });
-    else if (learn === 'open') writeEntry('pushState', { ...marks, learn });
+    else if (learn === 'open') writeEntry('pushState', { ...marks, learn, isForDialogs: false });
   }
 
   /**
@@ -93,12 +104,18 @@ export class AddressBar {
     const changes = isNamed && (isNew || mustRestore || shown.address !== before.address);
     const url =
       changes && !this.keepsLink() ? withCluster(location.href, shown.address ?? '') : null;
-    const { learn } = currentMarks();
+    const { learn, isForDialogs } = currentMarks();
     const { target, purpose } = shown;
-    const state = { target, purpose, visit: visitOf(shown), learn: isNew ? undefined : learn };
+    const state = {
+      target,
+      purpose,
+      visit: visitOf(shown),
+      ...(!isNew && { learn, isForDialogs }),
+    };
 
-    // A lesson that starts from Learn takes its entry.
-    writeEntry(isNew && !isArriving && learn !== 'open' ? 'pushState' : 'replaceState', state, url);
+    // A lesson that starts from Learn takes its entry, but Back from a step of the notes needs theirs.
+    const takesEntry = learn === 'open' && this.page.lesson.state.drill?.source !== 'notes';
+    writeEntry(isNew && !isArriving && !takesEntry ? 'pushState' : 'replaceState', state, url);
   }
 
   /**

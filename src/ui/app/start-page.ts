@@ -22,6 +22,7 @@ import { followActivity } from '../store/activity/follow-activity.ts';
 import { FocusKeeper } from './keep-focus.ts';
 import { prefetchWhenIdle } from './prefetch.ts';
 import { deskLabels } from '../labels/desk.ts';
+import { retryFailedStyles } from '../design/load-error.ts';
 
 /**
  * Resolves once the first run has been requested, so that no user action can come first. `texts`
@@ -29,6 +30,7 @@ import { deskLabels } from '../labels/desk.ts';
  */
 export function startPage(page: Page, texts: Promise<void>): Promise<void> {
   followNotes(page);
+  retryFailedStyles();
 
   const bar = page.part(AddressBar);
   const continues = continuesAfterReload(page);
@@ -41,7 +43,7 @@ export function startPage(page: Page, texts: Promise<void>): Promise<void> {
 
   page.errors.catch(bar.arrive(followLink));
   addEventListener('popstate', ({ state }) =>
-    page.errors.catch(bar.arrive(() => openEntry(page, state))),
+    page.errors.catch(bar.arrive(() => goToEntry(page, state))),
   );
   rememberTabs(page, isReload());
   followActivity(page);
@@ -87,6 +89,20 @@ function continuesAfterReload(page: Page): boolean {
 const savedIn = (hash: string): string | undefined => /^#saved=([\d-]+)$/.exec(hash)?.[1];
 
 /** Handles Back, Forward, and a link that is pasted into the address bar of the open page. */
+async function goToEntry(page: Page, state: unknown): Promise<void> {
+  page.view.closeDialog();
+
+  const { phase, drill } = page.lesson.state;
+  if (phase === 'list' || state === null) return openEntry(page, state);
+  // Within a lesson, only a dialog adds an entry.
+  if (page.part(AddressBar).placeInVisit !== undefined) return;
+  if (drill?.source !== 'notes') return openEntry(page, state);
+
+  // A drill that is over returns to its notes.
+  const { openDrill } = await import('../panels/lesson/lesson-store.ts');
+  openDrill(page, { ...drill, at: drill.steps.length });
+}
+
 async function openEntry(page: Page, state: unknown): Promise<void> {
   const place = page.part(AddressBar).placeInVisit;
   if (place !== undefined && page.lesson.state.phase === 'list') {

@@ -33,3 +33,18 @@ export async function isOutdated(): Promise<boolean> {
     return false;
   }
 }
+
+/** Vite asks for each style sheet only once, so a part that loads on its second try would have none. */
+export function retryFailedStyles(): void {
+  const failed: HTMLLinkElement[] = [];
+  const note = ({ target }: Event) => {
+    if (target instanceof HTMLLinkElement && target.rel === 'stylesheet') failed.push(target);
+  };
+
+  const retry = () => {
+    for (const link of failed.splice(0)) link.replaceWith(link.cloneNode());
+  };
+
+  addEventListener('error', note, { capture: true });
+  for (const type of ['online', 'click']) addEventListener(type, retry, { capture: true });
+}

@@ -99,6 +99,7 @@ export const uiLabels = defineTexts('ui:', {
   'failure.parts.editor': 'Editor',
   'failure.parts.inspector': 'Details',
   'failure.parts.lesson': 'Lesson',
+  'failure.parts.notes': 'Notes',
   'failure.parts.author': 'Lesson editor',
   'failure.parts.share': 'Share',
   'failure.parts.picture': 'Picture',

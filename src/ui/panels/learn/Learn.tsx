@@ -106,7 +106,7 @@ export function Learn({ children }: { readonly children: ReactNode }) {
         </div>
       </header>
       <main ref={main} className={css.main} tabIndex={-1}>
-        <Part name="lesson">
+        <Part name="notes">
           {hasResults && <SearchResults query={query} isBeside={fitsBeside} />}
           <Content isCovered={isCovered} />
         </Part>

@@ -42,7 +42,7 @@ export class FigureEditor extends Store<EditorState> {
   /** The markup of each source that the author has changed. */
   readonly edited = new Map<string, string>();
   private shared: Shared | undefined;
-  private readonly captions = new CaptionEdits();
+  private captions = new CaptionEdits();
   /** The author's choices for the draft. */
   private choices: { from?: number; attributes?: Attributes } = {};
   private job: { readonly abort: AbortController; readonly key: string } | undefined;
@@ -63,6 +63,8 @@ export class FigureEditor extends Store<EditorState> {
     const before = this.shared;
     this.shared = shared;
     if (before === shared && this.state.work === 'none') return;
+
+    this.captions = new CaptionEdits(this.page.saver.captions);
 
     const inputs = shared.run.inputs.slice(0, before?.run.inputs.length);
     // After Undo or in another cluster, the chosen entry and parts may not exist.
@@ -212,7 +214,10 @@ export class FigureEditor extends Store<EditorState> {
   }
 
   private noteEdits(footage: Footage, script: Script): void {
-    if (this.isDrafted) this.captions.read(footage, script);
+    if (!this.isDrafted) return;
+
+    this.captions.read(footage, script);
+    this.page.saver.captionsChanged(this.captions.save());
   }
 
   private show(footage: Footage): void {

@@ -24,6 +24,7 @@ import type { WebStorage } from './web-storage.ts';
 import { Writer, type Unsaved } from './writer.ts';
 import { Store } from '../store.ts';
 import type { ErrorReporter } from '../errors.ts';
+import type { SavedCaptions } from '#scripted/edit-script.ts';
 
 /**
  * `own` is the user's own cluster. `practice` (a predefined disaster) and `lesson` replace it
@@ -96,6 +97,7 @@ interface Visit {
   name: string;
   attempt: SavedAttempt | undefined;
   address: string | undefined;
+  captions?: SavedCaptions | undefined;
   crashedLastTime: boolean;
   /** How many of the next inputs come from a script. */
   scriptedInputs: number;
@@ -258,6 +260,7 @@ export class ClusterSaver extends Store<SaverState> {
     const place = { run, atMs, landmark, idleTail };
     this.switchTo(target, place, purpose);
     this.visit.name = cluster.name;
+    this.visit.captions = cluster.captions;
     this.visit.attempt = cluster.attempt;
     this.setState({ future: cluster.future });
     this.showDrafts(cluster.drafts);
@@ -382,6 +385,17 @@ export class ClusterSaver extends Store<SaverState> {
     this.saveWork();
   }
 
+  /** Those of the cluster's figure in Share. */
+  get captions(): SavedCaptions {
+    return this.visit.captions ?? {};
+  }
+
+  captionsChanged(captions: SavedCaptions): void {
+    if (JSON.stringify(captions) === JSON.stringify(this.captions)) return;
+    this.visit.captions = captions;
+    this.saveWork();
+  }
+
   /** Call when time has passed or the story position has changed. */
   timeMoved(
     atMs: number,
@@ -472,7 +486,8 @@ export class ClusterSaver extends Store<SaverState> {
   private currentWork(): SavedCluster | undefined {
     const { place, drafts, visit } = this;
     const { future } = this.state;
-    return place && { ...savedCluster(place, drafts, visit.name), future, attempt: visit.attempt };
+    const { name, attempt, captions } = visit;
+    return place && { ...savedCluster(place, drafts, name), future, attempt, captions };
   }
 
   /** Writes the held record. */

@@ -23,6 +23,9 @@ const clusterSchema = v.object({
   name: v.string(),
   savedAt: v.pipe(amount, v.maxValue(8.64e15)),
   drafts: texts,
+  captions: v.optional(
+    v.record(v.string(), v.object({ caption: v.optional(v.string()), isCut: v.boolean() })),
+  ),
   future: v.optional(v.object(placeFields)),
   attempt: v.optional(
     v.object({

@@ -8,6 +8,7 @@ import type { OwnCopy } from '#session/copies/own-copy.ts';
 import type { Landmark } from '#session/protocol.ts';
 import type { PictureName } from '../picture/apps-store.ts';
 import type { Drafts } from '../files/drafts.ts';
+import type { SavedCaptions } from '#scripted/edit-script.ts';
 
 /** A moment in a run. */
 export interface RunPosition {
@@ -30,6 +31,8 @@ export interface SavedCluster extends RunPosition {
   /** Real time, in milliseconds since 1970. */
   readonly savedAt: number;
   readonly drafts: Drafts;
+  /** Those of its figure in Share. */
+  readonly captions?: SavedCaptions | undefined;
   /** The same run, including the inputs that were undone. Redo moves toward it. */
   readonly future?: RunPosition | undefined;
   /** Set for an attempt at a lesson, a task or an exam question. */
