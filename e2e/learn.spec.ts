@@ -35,6 +35,11 @@ test('a search leads to notes, whose steps open in the player @everywhere', asyn
   await page.locator('[data-option="serve"]').click();
   await page.locator('[data-next]').click();
   await expect(page.locator('[data-section="predict"] details[open]')).toBeInViewport();
+
+  await page.locator('[data-try-step="predict"]').click();
+  await page.locator('[data-option="serve"]').waitFor();
+  await page.goBack();
+  await expect(page.locator('[data-section="predict"]')).toBeInViewport();
 });
 
 test('the course loads one language, and the other when the page switches to it', async ({
@@ -112,4 +117,36 @@ test('a lesson’s editor stays open until its file is accepted @long', async ({
     .fill('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: fine}\n');
   await apply.click();
   await expect(editor).toBeHidden();
+});
+
+test('notes that failed to load get their styles on the next try', async ({ page, terrarium }) => {
+  await page.route(/NotesPage-.*\.css|notes-.*\.css/i, (route) => route.abort(), { times: 1 });
+  const failed = page.waitForEvent('requestfailed', (request) => request.url().endsWith('.css'));
+  await terrarium.open('?notes=rollout');
+  await expect(page.locator('[data-failed="notes"]')).toBeVisible();
+
+  const retried = page.waitForResponse((await failed).url());
+  await page.locator('[data-close-course]').click();
+  expect((await retried).ok()).toBe(true);
+});
+
+test('Explain has the column and the only Next, and Back closes a dialog in a lesson', async ({
+  page,
+  terrarium,
+}) => {
+  const explain = page.locator('[data-explain-step]');
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await terrarium.open('?lesson=first-pod&step=3');
+  await page.locator('[data-show-me]').click();
+  await explain.click();
+  await expect(page.locator('[data-subtitle]')).toBeVisible();
+  await expect(page.locator('[data-next]')).toHaveCount(1);
+  await expect(page.locator('[data-card]')).toBeHidden();
+
+  await page.locator('[data-leave-story]').click();
+  await terrarium.menu(terrarium.t('page:top.help'));
+  await page.getByRole('dialog').waitFor();
+  await page.goBack();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(explain).toBeVisible();
 });

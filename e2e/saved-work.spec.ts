@@ -454,3 +454,19 @@ test('Redo, a lesson that is opened again, and Back lead to the same work @long'
   await page.locator('[data-group="attempts"] summary').click();
   await expect(page.locator('[data-group="attempts"] li')).toHaveCount(1);
 });
+
+test('Back closes Share, and an edited caption survives a reload', async ({ terrarium, page }) => {
+  const caption = page.locator('[data-figure-ready="true"] [data-stop] textarea').last();
+  await terrarium.open();
+  await terrarium.type('kubectl run web --image=nginx');
+  await expect(terrarium.pods('ready', 'default/web')).toHaveCount(1);
+  await terrarium.share('post');
+  await caption.fill('My own words');
+  await page.goBack();
+  await expect(page.getByRole('dialog')).toBeHidden();
+
+  await terrarium.reload();
+  await terrarium.up();
+  await terrarium.share('post');
+  await expect(caption).toHaveValue('My own words');
+});

@@ -1,6 +1,7 @@
 // Checks each screen against these rules: axe finds nothing serious, no text is too small, no label
 // covers another. `SCREENSHOTS=1 npx playwright test screens` saves them in .cache/screenshots.
 // Copy those that a document uses to docs/screenshots.
+import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test, type Terrarium } from './helpers/page.ts';
 import { expectLegible, overlappingLabels, smallTexts } from './helpers/legible.ts';
 
@@ -42,6 +43,10 @@ test('light and dark, one cluster and another @everywhere @phone-turn', async ({
   }
 
   await look(terrarium, named(terrarium.phone ? 'end' : 'drawer'));
+
+  const structure = new AxeBuilder({ page }).withRules(['page-has-heading-one', 'region']);
+  expect((await structure.analyze()).violations).toEqual([]);
+
   await terrarium.disaster('worker-dies');
   await steps(terrarium, 2);
   await look(terrarium, named('broken'));

@@ -292,7 +292,7 @@ describe('choice', () => {
 
   it('filters and scores the nodes', () =>
     expect(outline(model)).toMatchInlineSnapshot(`
-      "[state=ready] web Running
+      "[pod-look=ready] web Running
       requests 500m CPU and 64Mi of memory
       [is-scored] Node Filtering Scoring
       w3 w4 +6
@@ -328,7 +328,7 @@ describe('choice', () => {
         ],
       }),
     ).toMatchInlineSnapshot(`
-      "[state=ready] web Running
+      "[pod-look=ready] web Running
       requests 500m CPU and 64Mi of memory
       Node Filtering [later] Scoring
       big
@@ -791,7 +791,7 @@ describe('life', () => {
         containers: [container('setup', { role: 'init', spans: [run(0, 10_000)] }), app],
       }),
     ).toMatchInlineSnapshot(`
-      "[state=ready] web Running
+      "[pod-look=ready] web Running
       on w1 10.0.0.7
       setup init container
       [tone=pod left=0% width=10%] ran ran
@@ -841,7 +841,7 @@ describe('life', () => {
         containers: [container('log', { role: 'sidecar', hangs: true, spans: [run(0)], mounts })],
       }),
     ).toMatchInlineSnapshot(`
-      "[state=ready] web Running
+      "[pod-look=ready] web Running
       on w1 10.0.0.7
       log sidecar [bad] hangs
       [tone=pod left=0% width=60%] running running

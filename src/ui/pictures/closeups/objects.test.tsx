@@ -243,27 +243,27 @@ describe('match', () => {
     ];
     expect(outline({ name: 'match', rule, columns, candidates: { shown, more: 3 } }))
       .toMatchInlineSnapshot(`
-      "Service front selector [tone=later] app=web
-      [label=Pods]
-      Pods Labels Result
-      [verdict=good]
-      [state=ready] web Running
-      [tone=good] a=b
-      (done) Result
-      [verdict=bad]
-      is-bad
-      [tone=good] a=b
-      (failed) Result
-      [verdict=later]
-      is-later
-      [tone=later] a=b
-      (now) Result
-      [verdict=neutral]
-      is-neutral
-      No label
-      (not yet) Result
-      and 3 more"
-    `);
+        "Service front selector [tone=later] app=web
+        [label=Pods]
+        Pods Labels Result
+        [verdict=good]
+        [pod-look=ready] web Running
+        [tone=good] a=b
+        (done) Result
+        [verdict=bad]
+        is-bad
+        [tone=good] a=b
+        (failed) Result
+        [verdict=later]
+        is-later
+        [tone=later] a=b
+        (now) Result
+        [verdict=neutral]
+        is-neutral
+        No label
+        (not yet) Result
+        and 3 more"
+      `);
   });
   it('without a rule', () =>
     expect(outline({ name: 'match', columns, candidates: listOf(row('bad')) }))
@@ -521,10 +521,10 @@ describe('loop', () => {
       owns
       a-ReplicaSet ReplicaSet
       [accent] replicas: 12
-      [state=ready] a w1
-      [state=pending] b Pending
-      [state=failing] c w1 · Error
-      [state=dead] d w1
+      [pod-look=ready] a w1
+      [pod-look=pending] b Pending
+      [pod-look=failing] c w1 · Error
+      [pod-look=down] d w1
       + a new pod
       + a new pod
       and 6 more"
@@ -577,7 +577,7 @@ describe('loop', () => {
       Stored by the API server
       a-StatefulSet StatefulSet
       [accent] replicas: 12
-      [state=ready] db-0 data-db-0"
+      [pod-look=ready] db-0 data-db-0"
     `));
 
   it("lists a CronJob's next runs", () =>
@@ -641,29 +641,29 @@ describe('service', () => {
       Pods
       EndpointSlice by a controller
       Rules by kube-proxy, on 3 of 4 nodes
-      [state=ready] a Running
+      [pod-look=ready] a Running
       [on optional] app=web
       [to=right tone=accent]
       [ready] ip-of-a ready
       [to=right tone=accent]
       [in-rules lit] 1 request in 6
-      [state=ready] b Running
+      [pod-look=ready] b Running
       [on optional] app=web
       [to=right tone=accent]
       [ready] ip-of-b ready
       not yet
-      [state=ready] c Running
+      [pod-look=ready] c Running
       [on optional] app=web
       [to=right tone=quiet]
       ip-of-c not ready
       gets no requests
-      [state=ready] d Running
+      [pod-look=ready] d Running
       [on optional] app=web
       not listed
       gets no requests
       and 5 more
       fence, wall NetworkPolicy allows any source any source on port 80 admin and 1 more but this cluster ignores it
-      [state=ready] e Running
+      [pod-look=ready] e Running
       app=web tier=front
       not selected: labels don't match"
     `));
@@ -680,12 +680,12 @@ describe('service', () => {
       Pods
       EndpointSlice by a controller
       Rules none without a ClusterIP
-      [state=ready] a Running
+      [pod-look=ready] a Running
       [on optional] app=web
       [to=right tone=accent]
       [ready] ip-of-a ready
       found by DNS
-      [state=ready] b Running
+      [pod-look=ready] b Running
       [on optional] app=web
       [to=right tone=quiet]
       ip-of-b not ready
@@ -723,13 +723,13 @@ describe('service', () => {
       Pods
       EndpointSlice by a controller
       Rules by kube-proxy, on 3 of 4 nodes
-      [state=ready] a Running
+      [pod-look=ready] a Running
       [on optional] app=web
       [to=right tone=quiet]
       [ready] ip-of-a ready
       [to=right tone=quiet]
       [in-rules] 1 request in 6
-      [state=ready] b Running
+      [pod-look=ready] b Running
       [on optional] app=web
       [to=right tone=quiet]
       [ready] ip-of-b ready
@@ -764,8 +764,8 @@ describe('volume', () => {
 
   it('links the pods to a provisioned volume', () =>
     expect(outline(model)).toMatchInlineSnapshot(`
-      "[state=ready] a w1
-      [state=pending] b Pending
+      "[pod-look=ready] a w1
+      [pod-look=pending] b Pending
       and 4 more
       2 earlier pods were deleted. The claim remains.
       [to=down tone=accent] mounts

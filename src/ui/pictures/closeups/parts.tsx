@@ -80,7 +80,6 @@ export function PodChip({ pod, note }: { readonly pod: PodTile; readonly note?: 
     <Pressable
       className={css.pod}
       style={usePodColor(pod)}
-      data-state={pod.state}
       data-pod-look={pod.state === 'dead' ? 'down' : pod.state}
       data-old={isOld?.(pod)}
       data-pod={pod.key}

@@ -443,7 +443,7 @@ describe('who gets the space', () => {
 
   it('magnifies for the window, and not for the rows', () => {
     const zoomFor = (names: string[]) => chooseFit(withShop(names), sizes['large screen']).zoom;
-    expect([zoomFor([]), zoomFor(many)]).toEqual([1.3, 1.3]);
+    expect([zoomFor([]), zoomFor(many)]).toEqual([1.45, 1.45]);
   });
 
   it('keeps what is folded, except for a fault that the user has not folded away', () => {
