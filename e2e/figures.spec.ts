@@ -117,7 +117,7 @@ test('at most two figures simulate, and one that was stopped goes on where it wa
     const frame = await frameOf(element);
     frames.push(frame);
     await frame.getByRole('button', { name: 'Increase replicas' }).click();
-    await expect(frame.locator('[data-pod][data-state="ready"]')).toHaveCount(4);
+    await expect(frame.locator('[data-pod-look="ready"]')).toHaveCount(4);
   }
 
   await expect.poll(() => page.workers().length).toBe(2);

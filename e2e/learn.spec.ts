@@ -120,9 +120,16 @@ test('a lesson’s editor stays open until its file is accepted @long', async ({
 });
 
 test('notes that failed to load get their styles on the next try', async ({ page, terrarium }) => {
-  await page.route(/NotesPage-.*\.css|notes-.*\.css/i, (route) => route.abort(), { times: 1 });
-  const failed = page.waitForEvent('requestfailed', (request) => request.url().endsWith('.css'));
-  await terrarium.open('?notes=rollout');
+  await page.addInitScript(() =>
+    Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
+  );
+  await terrarium.open();
+  await page.locator('[data-lessons]').click();
+  await page.locator('[data-chapter]').first().waitFor();
+  await page.route(/\.css$/, (route) => route.abort(), { times: 1 });
+
+  const failed = page.waitForEvent('requestfailed');
+  await page.locator('[data-open-notes]:visible').first().click();
   await expect(page.locator('[data-failed="notes"]')).toBeVisible();
 
   const retried = page.waitForResponse((await failed).url());

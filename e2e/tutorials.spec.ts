@@ -392,7 +392,7 @@ test("a figure's snippet from Share brings the user's manifest into a post", asy
 
   const frame = scene.frameLocator('iframe');
   await expect(frame.locator('[data-closeup]')).toContainText('greeter', { timeout: 60_000 });
-  await expect(frame.locator('[data-pod][data-state="ready"]')).toHaveCount(2);
+  await expect(frame.locator('[data-pod-look="ready"]')).toHaveCount(2);
 });
 
 test("a teacher's own lesson runs to its end inside a post @long", async ({

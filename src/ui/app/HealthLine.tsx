@@ -1,9 +1,12 @@
 // The health line: what is wrong and what still works, in one sentence. Clicking it shows the
 // causes.
+import { defineText } from '#actions/text.ts';
 import { useSay } from '../i18n/say.ts';
 import { useShownHealth, useShownProblems } from '../store/picture/shown-problems.ts';
 import { usePage } from '../store/use-page.ts';
 import css from './health.module.css';
+
+const label = defineText('healthLine.label', 'Cluster health');
 
 export function HealthLine() {
   const page = usePage();
@@ -21,7 +24,8 @@ export function HealthLine() {
   );
 
   return (
-    <div
+    <section
+      aria-label={say(label())}
       className={css.health}
       data-health={health.state}
       data-answered={health.answered}
@@ -35,6 +39,6 @@ export function HealthLine() {
           {words}
         </button>
       )}
-    </div>
+    </section>
   );
 }
