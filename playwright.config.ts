@@ -36,8 +36,8 @@ export default defineConfig({
     // Recording a trace doubles the work of every test. To get one, run the failed test again with
     // `--trace on`.
     screenshot: 'only-on-failure',
-    // Most tests deploy their own applications, so they start as a user who has chosen "Start
-    // empty". apps.spec.ts covers a first visit.
+    // Most tests deploy their own applications, so they start as a user who has started an
+    // empty cluster. apps.spec.ts covers a first visit.
     storageState: {
       cookies: [],
       origins: [

@@ -22,7 +22,9 @@ test('a first visit shows a shop that serves visitors, in both pictures @everywh
   await page.locator('[data-power="w1-k8s"]').click();
   await expect(terrarium.machine('w1-k8s')).toHaveAttribute('data-state', 'off');
   await expect(page.locator('[data-watch-story]')).toBeVisible();
-  await terrarium.menu(terrarium.t('page:top.empty'));
+  await terrarium.newCluster();
+  await page.locator('[data-preset="default"]').click();
+  await page.locator('[data-start-cluster]').click();
   await expect(terrarium.pods('ready', 'shop/')).toHaveCount(0);
 });
 

@@ -77,8 +77,7 @@ test('a cluster starts with another mode of kube-proxy, and the old cluster is k
   await expect(terrarium.pods('ready', 'default/web-')).toBeVisible();
   await terrarium.panel('activity');
   await expect(page.locator('[data-watch-story]')).toBeVisible();
-  await page.locator('[data-more]').click();
-  await page.getByRole('menuitem', { name: terrarium.t('page:top.cluster') }).click();
+  await terrarium.newCluster();
   await page.getByLabel(terrarium.t('software.proxyMode')).selectOption('ipvs');
   await page.locator('[data-start-cluster]').click();
   await expect(terrarium.pods('ready', 'default/web-')).toHaveCount(0);

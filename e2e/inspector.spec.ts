@@ -56,8 +56,9 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-more]')).toBeFocused();
   await page.keyboard.press('Enter');
-  await item('Start another cluster').click();
-  await page.getByRole('tab', { name: 'Compare clouds' }).click();
+  await item('Clusters').click();
+  await page.locator('[data-new-cluster]').click();
+  await page.locator('[data-compare]').click();
   await page.getByRole('button', { name: 'Start this cluster' }).first().click();
   await expect(page.locator('[data-closed-box]')).toHaveCount(1);
   await expect(page.locator('[data-role="worker"] b').first()).toHaveText(/^ip.*\d+-\d+$/);

@@ -231,14 +231,6 @@ test('a long replay can be cancelled, an unattended page pauses, and a copy has 
   await expect(
     page.getByRole('button', { name: terrarium.t('page:time.pause'), exact: true }),
   ).toBeVisible();
-
-  await terrarium.press('page:top.more');
-  await page.getByRole('menuitem', { name: terrarium.t('page:copy.menu') }).click();
-  await terrarium.panel('terminal');
-  await expect(terrarium.terminal).toContainText('deployment.apps/web serverside-applied', {
-    timeout: 60_000,
-  });
-  await expect(terrarium.pods('ready', 'default/web-')).toHaveCount(1);
 });
 
 test('Share waits for a cluster that is still loading @long', async ({ terrarium, page }) => {

@@ -70,7 +70,7 @@ test('when storage hangs or is denied, the page works, says so and leaves saved 
   await expect(terrarium.terminal).not.toContainText(/ns (hung|denied)/);
 });
 
-test('no address, link, story, lesson or second tab takes work away, and My clusters lists it', async ({
+test('no address, link, story, lesson or second tab takes work away, and Clusters lists it', async ({
   terrarium,
 }) => {
   const { page } = terrarium;

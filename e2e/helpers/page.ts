@@ -145,6 +145,11 @@ export class Terrarium {
     await this.page.locator('[data-more]').click();
     for (const name of items) await this.page.getByRole('menuitem', { name }).first().click();
   }
+  /** Opens the cluster picker. */
+  async newCluster(): Promise<void> {
+    await this.menu(this.t('clusters:title'));
+    await this.page.locator('[data-new-cluster]').click();
+  }
   /** Opens Share, which a phone has in its menu. */
   async share(tab?: 'post' | 'link' | 'picture'): Promise<void> {
     if (this.phone) await this.menu(this.t('header.share'));

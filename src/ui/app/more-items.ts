@@ -2,12 +2,11 @@
 import { languageNames, languages, type Language } from '#actions/languages.ts';
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { MenuItem, MenuItems } from '../design/Menu.tsx';
-import { isShop, startEmpty, startOver } from '../store/start/first-visit.ts';
+import { startOver } from '../store/start/first-visit.ts';
 import { redo, speedItems } from '../store/player/controls.ts';
 import { savedTexts } from '../store/saved/texts.ts';
 import { goBack, returnLabelKey } from '../store/saved/open-cluster.ts';
 import { isInExam, isWithoutPicture } from '../store/lesson/lesson-state.ts';
-import { continueFromCopy } from '../store/start/switch-cluster.ts';
 import type { Dialog } from '../store/frame/view-store.ts';
 import type { Page } from '../store/page.ts';
 import { speedText } from '../i18n/format.ts';
@@ -22,7 +21,7 @@ import { uiLabels } from '../labels/ui.ts';
 
 const groups = defineTexts('more', {
   explore: 'Explore',
-  clusters: 'Clusters',
+  clusters: 'Your work',
   page: 'Display and help',
 });
 
@@ -73,12 +72,6 @@ function machinesItem(page: Page, isPhone: boolean): MenuItem | false {
 
 function clusterItems(page: Page, isPhone: boolean): MenuItems {
   const returnLabel = returnLabelKey(page.saver.state);
-  const { run, inputs, replayed } = page.run.state;
-  const canBeCopied =
-    inputs > 0 &&
-    replayed === undefined &&
-    run?.preset !== 'bare' &&
-    page.saver.state.purpose !== 'lesson';
 
   return [
     isPhone &&
@@ -93,12 +86,6 @@ function clusterItems(page: Page, isPhone: boolean): MenuItems {
         run: () => redo(page),
       },
     returnLabel !== undefined && { label: say(pageLabels[returnLabel]()), run: () => goBack(page) },
-    canBeCopied && {
-      label: say(pageLabels['copy.menu']()),
-      run: () => page.errors.catch(continueFromCopy(page)),
-    },
-    isShop(run) && { label: say(pageLabels['top.empty']()), run: () => startEmpty(page) },
-    opens(page, 'new-cluster', say(pageLabels['top.cluster']())),
   ];
 }
 

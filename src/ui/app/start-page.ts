@@ -213,7 +213,7 @@ async function returnToLesson(page: Page): Promise<boolean> {
 
 /**
  * Handles files dropped on the page. An image opens the run embedded in it, an exported cluster
- * goes to "My clusters", a Markdown file opens as a tutorial, and other files go to the laptop.
+ * goes to "Clusters", a Markdown file opens as a tutorial, and other files go to the laptop.
  */
 function openDroppedFiles(page: Page): void {
   addEventListener('dragover', (event) => {

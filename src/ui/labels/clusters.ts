@@ -2,12 +2,12 @@
 import { defineTexts } from '#actions/text.ts';
 
 export const clustersLabels = defineTexts('clusters:', {
-  title: 'My clusters',
+  title: 'Clusters',
   close: 'Close',
   text: 'Every cluster you work on is saved in this browser. To move one to another device, export it.',
   none: 'Nothing is saved yet. Your first command or edit saves the cluster.',
   unavailable:
-    "Your saved cluster couldn't be opened because browser storage is unavailable. It hasn't been changed. Try again later from My clusters.",
+    "Your saved cluster couldn't be opened because browser storage is unavailable. It hasn't been changed. Try again later from Clusters.",
   noStorage: "Browser storage isn't available to this page.",
   name: 'Name',
   shown: 'Open now',
@@ -25,7 +25,7 @@ export const clustersLabels = defineTexts('clusters:', {
   notACluster: "This file doesn't contain a cluster that this version can read.",
   elsewhere: 'This cluster is open in another tab. Work here is saved as a copy.',
   missing: 'That cluster is no longer saved in this browser.',
-  damaged: "This version can't read your saved cluster. It's still in My clusters.",
+  damaged: "This version can't read your saved cluster. It's still in Clusters.",
   unsaved: "Your work isn't saved. Browser storage is full or blocked.",
   download: 'Download',
   progressUnsaved: "The browser couldn't save your lesson progress. Its storage may be full.",
@@ -43,8 +43,7 @@ export const clustersLabels = defineTexts('clusters:', {
 
   'offer.long':
     'This run takes a while to replay. You can start right away from a copy of its objects and files.',
-  'offer.differs':
-    'This version replays your cluster differently. The original stays in My clusters.',
+  'offer.differs': 'This version replays your cluster differently. The original stays in Clusters.',
   'offer.stopped': 'You can also continue from the last saved objects and files.',
   'offer.objects': 'Download the objects',
   'offer.wait': 'Wait for the replay',

@@ -6,16 +6,15 @@ export const pageLabels = defineTexts('page:', {
   'top.break': 'More failures',
   'top.more': 'More',
   'top.languageLabel': 'Language: English. Switch to Korean',
-  'top.cluster': 'Start another cluster',
+  'top.cluster': 'New cluster',
   'top.dark': 'Dark',
   'top.light': 'Light',
   'top.help': 'Shortcuts and legend',
   'top.back': 'Back to my cluster',
   'top.previous': 'Back to the previous cluster',
-  'top.kept': 'Your previous cluster is in My clusters, in the ⋯ menu.',
+  'top.kept': 'Your previous cluster is in Clusters, in the ⋯ menu.',
   'top.projector': 'Large text for projectors',
   'top.machines': 'All machines',
-  'top.empty': 'Start empty',
 
   'place.ready': '{{ready}} Ready',
   'place.masters': { one: '{{count}} master', other: '{{count}} masters' },
@@ -55,7 +54,7 @@ export const pageLabels = defineTexts('page:', {
   'time.undo': 'Undo',
   'time.undoLong': 'Undo your last action',
   'time.past':
-    "You're viewing the past. If you make a change, everything after {{time}} moves to My clusters.",
+    "You're viewing the past. If you make a change, everything after {{time}} moves to Clusters.",
   'time.skipped': 'Skipped ahead {{span}}.',
   'time.review':
     "You're reviewing {{time}}. Your next action applies to the present, and discards nothing.",

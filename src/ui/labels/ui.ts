@@ -48,7 +48,6 @@ export const uiLabels = defineTexts('ui:', {
   'refusal.no-file': 'There is no file {{path}} on {{machine}}.',
   'refusal.not-edited': 'This editor is already closed.',
 
-  'newCluster.settings': 'Settings',
   'newCluster.preset': 'Preset',
 
   'size.title': 'Size',

@@ -1,4 +1,4 @@
-// "My clusters": every cluster that the user has worked on in this browser.
+// "Clusters": every cluster that the user has worked on in this browser.
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../design/Button.tsx';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
@@ -11,6 +11,7 @@ import { ClusterRow, type Listed } from './ClusterRow.tsx';
 import type { Page } from '../../store/page.ts';
 import { usePage } from '../../store/use-page.ts';
 import { clustersLabels } from '../../labels/clusters.ts';
+import { pageLabels } from '../../labels/page.ts';
 import css from './clusters.module.css';
 
 async function list(page: Page): Promise<readonly Listed[]> {
@@ -76,6 +77,9 @@ export function ClustersDialog() {
       <div className={css.head}>
         <p>{say(clustersLabels[clusters?.length === 0 ? 'none' : 'text']())}</p>
         <Button onClick={() => chooser.current?.click()}>{say(clustersLabels.import())}</Button>
+        <Button kind="primary" onClick={() => page.view.openDialog('new-cluster')} data-new-cluster>
+          {say(pageLabels['top.cluster']())}
+        </Button>
         <input
           ref={chooser}
           type="file"

@@ -1,6 +1,7 @@
 // The form that starts a cluster: its preset, its size and the software on its nodes.
 import { useState } from 'react';
-import { presetNames, proxyModes, runtimeNames } from '#actions/run.ts';
+import { Cloud } from 'lucide-react';
+import { proxyModes, runtimeNames } from '#actions/run.ts';
 import { maxPageNodes } from '#session/run/opening.ts';
 import { useSay } from '../../i18n/say.ts';
 import { Button } from '../../design/Button.tsx';
@@ -9,24 +10,47 @@ import { switchCluster } from '../../store/start/switch-cluster.ts';
 import { usePage } from '../../store/use-page.ts';
 import {
   choicesOf,
+  clusterKinds,
   hasSoftwareChoice,
   isResizable,
+  kindOf,
   runOf,
   usualWorkers,
 } from './cluster-choices.ts';
 import { useLanguage } from '../../i18n/set-up.ts';
 import { uiLabels } from '../../labels/ui.ts';
 import { providersLabels } from './labels.ts';
+import { defineTexts } from '#actions/text.ts';
+import { rememberEmptyStart } from '../../store/start/first-visit.ts';
 import css from './new-cluster.module.css';
 
-const presets = presetNames.filter((name) => name !== 'conformance');
+const texts = defineTexts('clusterKind', {
+  label: 'Kind of cluster',
+  one: 'One master',
+  ha: 'High availability',
+  cloud: 'Managed cloud',
+  bare: 'Bare machines',
+});
+
 const usualSizes = [usualWorkers, 20, 100, 250, maxPageNodes];
 
-export function ClusterForm() {
+/** The map in miniature: the control plane above three workers. */
+function Thumbnail({ kind }: { readonly kind: string }) {
+  const three = [0, 1, 2].map((key) => <i key={key} />);
+  return (
+    <span className={css.thumbnail} data-of={kind} aria-hidden="true">
+      <span>{kind === 'ha' ? three : <i>{kind === 'cloud' && <Cloud size={16} />}</i>}</span>
+      <span>{three}</span>
+    </span>
+  );
+}
+
+export function ClusterForm({ onCompare }: { readonly onCompare: () => void }) {
   const page = usePage();
   const say = useSay();
   const language = useLanguage();
   const [choices, setChoices] = useState(() => choicesOf(page.run.state.run));
+  const kind = kindOf(choices.preset);
   // A link can have any number of workers.
   const sizes = [...new Set([...usualSizes, choices.workers])].toSorted((a, b) => a - b);
   const sizeText = (nodes: number) =>
@@ -38,33 +62,33 @@ export function ClusterForm() {
 
   const start = () => {
     page.view.closeDialog();
+    if (choices.preset === 'default') rememberEmptyStart(page);
     switchCluster(page, runOf(choices));
   };
 
   return (
     <>
-      <div
-        className={css.presets}
-        role="radiogroup"
-        aria-label={say(uiLabels['newCluster.preset']())}
-      >
-        {presets.map((preset) => {
-          const [title, detail] = say(uiLabels[`preset.${preset}`]()).split(': ');
-          return (
-            <label key={preset} data-preset={preset}>
-              <input
-                type="radio"
-                name="preset"
-                checked={preset === choices.preset}
-                onChange={() => setChoices({ ...choices, preset })}
-              />
-              <b>{title}</b>
-              {detail !== undefined && <span>{detail}</span>}
-            </label>
-          );
-        })}
+      <div className={css.presets} role="radiogroup" aria-label={say(texts.label())}>
+        {clusterKinds.map(({ name, presets: [preset] }) => (
+          <label key={name} data-preset={preset}>
+            <Thumbnail kind={name} />
+            <input
+              type="radio"
+              name="kind"
+              checked={name === kind.name}
+              onChange={() => setChoices({ ...choices, preset })}
+            />
+            <b>{say(texts[name]())}</b>
+          </label>
+        ))}
       </div>
       <Fields>
+        <Choice
+          label={say(uiLabels['newCluster.preset']())}
+          value={choices.preset}
+          options={kind.presets.map((name) => [name, say(uiLabels[`preset.${name}`]())])}
+          onChange={(preset) => setChoices({ ...choices, preset })}
+        />
         {isResizable(choices.preset) && (
           <Choice
             label={say(uiLabels['size.title']())}
@@ -90,9 +114,12 @@ export function ClusterForm() {
           </>
         )}
       </Fields>
-      <div>
+      <div className={css.buttons}>
         <Button kind="primary" onClick={start} data-start-cluster>
           {say(providersLabels.start())}
+        </Button>
+        <Button kind="quiet" onClick={onCompare} data-compare>
+          {say(providersLabels.compare())}
         </Button>
       </div>
     </>

@@ -1,6 +1,6 @@
-// The dialog that starts another cluster. Its other tabs compare the managed clouds, platforms and
-// installers, whose facts and dates are in i18n/*/providers.json.
-import type { ReactNode } from 'react';
+// The dialog that starts another cluster. One link compares the managed clouds, platforms and
+// installers, whose facts and dates are in labels.ts.
+import { useState, type ReactNode } from 'react';
 import { newRun } from '#session/run/opening.ts';
 import { useSay } from '../../i18n/say.ts';
 import { Button } from '../../design/Button.tsx';
@@ -27,6 +27,7 @@ const others = [
 export function NewClusterDialog() {
   const page = usePage();
   const say = useSay();
+  const [isComparing, setComparing] = useState(false);
   const cloudColumns = clouds.map((cloud) => (
     <section key={cloud} className={css.cloud}>
       <h3>{say(uiLabels[`preset.${cloud}`]())}</h3>
@@ -72,13 +73,23 @@ export function NewClusterDialog() {
       focusAfter="[data-more]"
       wide
     >
-      <DialogTabs
-        tabs={[
-          { title: say(uiLabels['newCluster.settings']()), body: <ClusterForm /> },
-          { title: say(providersLabels.clouds()), body: comparison(cloudColumns) },
-          ...tabs,
-        ]}
-      />
+      {isComparing ? (
+        <>
+          <DialogTabs
+            tabs={[
+              { title: say(providersLabels.clouds()), body: comparison(cloudColumns) },
+              ...tabs,
+            ]}
+          />
+          <div>
+            <Button onClick={() => setComparing(false)}>{say(providersLabels.back())}</Button>
+          </div>
+        </>
+      ) : (
+        <div className={css.form}>
+          <ClusterForm onCompare={() => setComparing(true)} />
+        </div>
+      )}
     </DialogFrame>
   );
 }

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { presetNames } from '#actions/run.ts';
 import { newRun } from '#session/run/opening.ts';
-import { choicesOf, runOf } from './cluster-choices.ts';
+import { choicesOf, kindOf, runOf } from './cluster-choices.ts';
 
 const unusual = { workers: 20, proxyMode: 'ipvs', runtime: 'cri-o' } as const;
 
@@ -15,4 +16,8 @@ it('choices can be combined', () => {
 
 it.each(['eks', 'bare'] as const)('%s ignores the choices that it does not offer', (preset) => {
   expect(runOf({ ...unusual, preset })).toEqual(newRun(preset));
+});
+
+it.each(presetNames.filter((name) => name !== 'conformance'))('a card offers %s', (preset) => {
+  expect(kindOf(preset).presets).toContain(preset);
 });

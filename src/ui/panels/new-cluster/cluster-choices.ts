@@ -9,6 +9,17 @@ export interface ClusterChoices {
   readonly runtime: (typeof runtimeNames)[number];
 }
 
+/** The picker's four cards. Each starts with its first preset, and has the others as options. */
+export const clusterKinds = [
+  { name: 'one', presets: ['default', 'single', 'upgrade'] },
+  { name: 'ha', presets: ['ha', 'ha-4', 'ha-5', 'ha-7', 'external-etcd', 'stretched'] },
+  { name: 'cloud', presets: ['eks', 'aks', 'gke'] },
+  { name: 'bare', presets: ['bare'] },
+] as const;
+
+export const kindOf = (preset: PresetName) =>
+  clusterKinds.find(({ presets }) => presets.some((each) => each === preset)) ?? clusterKinds[0];
+
 /** The number of workers in the resizable presets. */
 export const usualWorkers = 3;
 

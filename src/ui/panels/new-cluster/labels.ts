@@ -5,7 +5,9 @@ export const providersLabels = defineTexts('providers:', {
   close: 'Close',
   asOf: "Collected on December 22, 2026, from the vendors' documentation and public listings. Source dates are in parentheses.",
   start: 'Start this cluster',
-  clouds: 'Compare clouds',
+  compare: 'Compare clouds and installers',
+  back: 'Back',
+  clouds: 'Clouds',
   platforms: 'Other platforms',
   installers: 'Installers',
 

@@ -560,7 +560,7 @@ export class ClusterSaver extends Store<SaverState> {
     );
   }
 
-  // ------------------------------------------------------------ My clusters
+  // ------------------------------------------------------------ Clusters
 
   /** Stores a cluster as a new record, and returns its id. */
   async add(cluster: SavedCluster, snapshot?: Snapshot): Promise<string> {

@@ -1,4 +1,4 @@
-// Saves a snapshot of this tab's cluster. It gives "My clusters" a thumbnail, the page a picture to
+// Saves a snapshot of this tab's cluster. It gives "Clusters" a thumbnail, the page a picture to
 // show during the replay, and the user a copy to continue from.
 import type { Run } from '#actions/run.ts';
 import type { Snapshot } from './saved-cluster.ts';

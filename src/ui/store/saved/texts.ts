@@ -3,7 +3,7 @@ import { defineTexts } from '#actions/text.ts';
 
 export const savedTexts = defineTexts('kept', {
   redo: 'Redo',
-  branched: 'Your work after this point is saved in My clusters.',
+  branched: 'Your work after this point is saved in Clusters.',
   attempts: 'Lessons, tasks and exams ({{count}})',
   branches: 'Before you went back ({{count}})',
   silent:

@@ -1,7 +1,7 @@
-// A first visit shows a small demo shop that is already serving traffic. After the user chooses
-// "Start empty", it isn't shown again.
+// A first visit shows a small demo shop that is already serving traffic. After the user starts
+// an empty cluster, it isn't shown again.
 import type { Run } from '#actions/run.ts';
-import { newRun, type Opening } from '#session/run/opening.ts';
+import type { Opening } from '#session/run/opening.ts';
 import recorded from '../../generated/openings/shop.json';
 import { startRun } from './boot.ts';
 import type { Page } from '../page.ts';
@@ -13,21 +13,17 @@ const emptyKey = 'terrarium.starts-empty';
 /** The first-visit cluster, as recorded by the build. */
 export const shop = recorded as unknown as Opening;
 
-/** Whether the user has chosen "Start empty" on this device, and not started over since. */
+/** Whether the user has started an empty cluster on this device, and not started over since. */
 export const startsEmpty = (page: Page): boolean => page.device.read(emptyKey) === 'yes';
 
 /** Whether the run is the first-visit shop, with or without later inputs. */
 export const isShop = (run: Run | undefined): boolean => run?.start === 'shop';
 
-/** Starts an empty cluster, and remembers that choice. */
-export function startEmpty(page: Page): void {
+export function rememberEmptyStart(page: Page): void {
   page.device.write(emptyKey, 'yes');
-  page.view.setCard('play');
-  page.apps.showPicture('machines');
-  startRun(page, newRun('default'));
 }
 
-/** Gives the first visit again. The old cluster and its files stay in My clusters. */
+/** Gives the first visit again. The old cluster and its files stay in Clusters. */
 export function startOver(page: Page): void {
   if (page.saver.state.recordId !== undefined) page.notices.showNews(say(pageLabels['top.kept']()));
 

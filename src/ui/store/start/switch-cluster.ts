@@ -31,9 +31,3 @@ export function openCopy(page: Page, copy: OwnCopy): void {
       say(pageLabels['copy.withoutData']({ names: copy.withoutData.slice(0, 5).join(', ') })),
     );
 }
-
-/** Replaces the displayed cluster with a copy of its objects, without its history. */
-export async function continueFromCopy(page: Page): Promise<void> {
-  const copy = await page.session.query({ query: 'copy' });
-  if (copy !== undefined) openCopy(page, copy);
-}
