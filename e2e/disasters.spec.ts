@@ -8,10 +8,9 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 // scene/story/disasters.test.ts tells each of them in Node, and screens.spec.ts shows two.
 test('every ready disaster is told to its end @long', async ({ terrarium }) => {
-  await terrarium.open();
   for (const { id } of disasters)
     await test.step(id, async () => {
-      await terrarium.disaster(id);
+      await terrarium.openDisaster(id);
       expect((await terrarium.readStory()).length).toBeGreaterThanOrEqual(4);
       await expect(
         terrarium.page.locator('[data-expanded="true"] :is([data-offer], [data-remedy])'),
@@ -26,7 +25,7 @@ test('a reload keeps the step of a disaster, and the cluster that waits behind i
   await terrarium.open();
   await terrarium.type('kubectl create deployment mine --image=nginx');
   await expect(terrarium.terminal).toContainText('mine created');
-  await terrarium.disaster('worker-dies');
+  await terrarium.disaster('bad-image');
   await terrarium.nextStep();
 
   const sentence = await page.locator('[data-sentence]').innerText();

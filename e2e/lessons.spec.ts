@@ -171,7 +171,7 @@ test.describe('played', { tag: '@lessons' }, () => {
         await shared.page.keyboard.press('ControlOrMeta+k');
         await shared.page.getByRole('dialog').locator('input').fill(shared.t('page:top.break'));
         await shared.page.keyboard.press('Enter');
-        await shared.startDisaster('worker-dies');
+        await shared.startDisaster('bad-image');
         await expect(
           taken(shared.page, id),
           "a story takes the place of a finished lesson's card",

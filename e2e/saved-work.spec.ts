@@ -431,8 +431,8 @@ test('Redo, a lesson that is opened again, and Back lead to the same work @long'
   await page.locator('[data-redo]').click();
   await expect(page.locator('[data-redo]')).toBeDisabled();
   await expectWork(terrarium, 'mine');
-  await terrarium.disaster('worker-dies');
-  await expect(page).toHaveURL(/\?story=worker-dies$/);
+  await terrarium.disaster('bad-image');
+  await expect(page).toHaveURL(/\?story=bad-image$/);
   await page.evaluate(() => (location.hash = '#lesson=declare'));
 
   // Its first step folds the terminal, so the terminal can only be opened after that.

@@ -47,10 +47,10 @@ test('light and dark, one cluster and another @everywhere @phone-turn', async ({
   const structure = new AxeBuilder({ page }).withRules(['page-has-heading-one', 'region']);
   expect((await structure.analyze()).violations).toEqual([]);
 
-  await terrarium.disaster('worker-dies');
+  await terrarium.openDisaster('worker-dies');
   await steps(terrarium, 2);
   await look(terrarium, named('broken'));
-  await terrarium.disaster('master-cut-off');
+  await terrarium.openDisaster('master-cut-off');
   await steps(terrarium, 3);
   await expect(page.locator('[data-closeup="election"] [data-role="candidate"]')).toHaveCount(1);
   await look(terrarium, named('cut'));

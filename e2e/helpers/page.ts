@@ -359,8 +359,14 @@ export class Terrarium {
   }
   /** Like `disaster`, if that menu is open. */
   async startDisaster(id: string): Promise<void> {
-    await this.page.locator('[data-practice] summary').click();
     await this.page.locator(`[data-disaster="${id}"]`).click();
+    await expect(this.page.locator('[data-subtitle][data-at="1"]')).toBeVisible({
+      timeout: 60_000,
+    });
+  }
+  /** Opens any disaster by its link. */
+  async openDisaster(id: string): Promise<void> {
+    await this.open(`?story=${id}`);
     await expect(this.page.locator('[data-subtitle][data-at="1"]')).toBeVisible({
       timeout: 60_000,
     });

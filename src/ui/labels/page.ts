@@ -38,7 +38,6 @@ export const pageLabels = defineTexts('page:', {
   'story.none': 'There are no steps to show, or the details are no longer available.',
 
   'break.title': 'More failures',
-  'break.text': 'Practice starts a separate cluster with live traffic, and saves yours.',
   'break.own':
     'You can also select a machine, component, or connection in the picture and break it yourself.',
   'break.close': 'Close',

@@ -16,9 +16,11 @@ import { etcdLabels } from '../../labels/etcd.ts';
 import { uiLabels } from '../../labels/ui.ts';
 
 const texts = defineTexts('failures', {
-  here: 'In this cluster',
-  practice: 'Or start a prepared scenario in a separate cluster',
+  separate: 'In a separate cluster',
 });
+
+/** The other scenarios are faults that the user's own cluster can have. Links still open them. */
+const separate = ['bad-image', 'registry-down', 'certificate-expires'];
 
 export function BreakMenu() {
   const page = usePage();
@@ -85,7 +87,6 @@ function BreakList() {
 
   return (
     <div className={css.disasters}>
-      <h3>{say(texts.here())}</h3>
       <p>{say(pageLabels['break.own']())}</p>
       <ul>
         {faults.map((fault) => (
@@ -110,26 +111,23 @@ function BreakList() {
             </button>
           </li>
         )}
-      </ul>
-      {/* Several scenarios have the same fault as a button above, so they stay folded. */}
-      <details data-practice>
-        <summary>{say(texts.practice())}</summary>
-        <p>{say(pageLabels['break.text']())}</p>
-        <ul>
-          {disasters.map((scenario) => (
+        {disasters
+          .filter(({ id }) => separate.includes(id))
+          .map((scenario) => (
             <li key={scenario.id}>
               <button
                 type="button"
                 onClick={() => page.errors.catch(startDisaster(page, scenario))}
                 data-disaster={scenario.id}
               >
-                {say(scenario.title)}
+                <span>
+                  {say(scenario.title)} <small>{say(texts.separate())}</small>
+                </span>
                 <ArrowUpRight size={18} aria-hidden="true" />
               </button>
             </li>
           ))}
-        </ul>
-      </details>
+      </ul>
     </div>
   );
 }

@@ -12,6 +12,7 @@ const texts = defineTexts('fault', {
   leader: 'The etcd leader, {{name}}, loses power',
   cut: '{{name}} is cut off',
   majority: 'etcd loses quorum',
+  masters: 'All masters lose power',
   freeze: 'The scheduler on {{name}} freezes',
 });
 
@@ -40,6 +41,11 @@ const cutOff = (machine: string): OwnFault => ({
   machines: [machine],
 });
 
+const runningMasters = (records: readonly SceneRecord[]): readonly string[] =>
+  records.flatMap((each) =>
+    each.table === 'machine' && each.role === 'master' && each.on ? each.name : [],
+  );
+
 function controlPlaneFaults(records: readonly SceneRecord[]): readonly OwnFault[] {
   const [leader, scheduler] = [leaderOf(records, 'etcd'), leaderOf(records, 'kube-scheduler')];
   const followers = followersOf(records, 'etcd');
@@ -49,6 +55,9 @@ function controlPlaneFaults(records: readonly SceneRecord[]): readonly OwnFault[
     const half = followers.slice(0, Math.ceil((followers.length + 1) / 2));
     faults.push(powerOff('leader', [leader]), cutOff(leader), powerOff('majority', half));
   }
+
+  const masters = runningMasters(records);
+  if (masters.length > 1) faults.push(powerOff('masters', masters));
 
   if (scheduler !== undefined)
     faults.push({
@@ -78,9 +87,6 @@ export function nextToPowerOff(
 ): string | undefined {
   if (role === 'worker') return busiestWorker(records);
 
-  const running = records.flatMap((each) =>
-    each.table === 'machine' && each.role === role && each.on ? each.name : [],
-  );
-
+  const running = runningMasters(records);
   return running.find((name) => name === leaderOf(records, 'etcd')) ?? running.toSorted()[0];
 }
