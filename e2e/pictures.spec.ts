@@ -94,7 +94,7 @@ test('a Korean scene of Apps is exported in Korean from the English page, with o
     '<terrarium-scene lang="ko" view="apps" preset="shop" show="web"></terrarium-scene>',
   );
 
-  const svg = String(await saveFigure(terrarium, 'svg'));
+  const svg = String(await saveFigure(terrarium, 'animated'));
   expect(svg).toMatch(/>네임스페이스<.*>web</);
   expect(gzipSync(svg).length).toBeLessThan(25_000);
 

@@ -18,6 +18,18 @@ const script = `<terrarium-scene show="workers" heading="It's {{ up }}"><script 
   say: ${JSON.stringify(captions[1]).replace('</', '<\\/')}
 </script></terrarium-scene>`;
 
+/** The same captions in a hosted figure, written as docs/embedding-reference.md says. */
+function hostedScene(isMdx: boolean): string {
+  const quote = (text: string) =>
+    JSON.stringify(text).replace(/[{<`]/g, (sign) => `\\x${sign.charCodeAt(0).toString(16)}`);
+  const steps = captions.map((text) => `- say: ${quote(text)}`).join('\n');
+  const block = isMdx
+    ? `~~~steps\n${steps}\n~~~\n\n`
+    : `<script type="text/steps">\n${steps}\n</script>`;
+
+  return `<terrarium-scene show="workers" heading="It's &#123;&#123; up }}">\n\n${block}</terrarium-scene>`;
+}
+
 /** Presses a button, and returns what it has copied. */
 async function copyWith({ page }: Terrarium, name = 'Copy for my post'): Promise<string> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -27,7 +39,7 @@ async function copyWith({ page }: Terrarium, name = 'Copy for my post'): Promise
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-/** The snippet, the file with its short iframe, and the code for a hosted figure. */
+/** The snippet, and the file with its short iframe. */
 async function copyFromShare(terrarium: Terrarium) {
   const { page } = terrarium;
   const warning = page.locator('[data-carried]');
@@ -48,14 +60,10 @@ async function copyFromShare(terrarium: Terrarium) {
 
   const file = readFileSync(await (await saved).path(), 'utf8');
   const short = await copyWith(terrarium, 'Copy its iframe');
-  await terrarium.postAs('hosted');
+  await terrarium.postAs('iframe');
   await expect(page.getByRole('note')).toContainText("127.0.0.1, so your readers can't load it");
 
-  const hosted = await copyWith(terrarium);
-  await terrarium.postAs('mdx');
-
-  const hostedMdx = await copyWith(terrarium);
-  return { fileName: (await saved).suggestedFilename(), file, snippet, short, hosted, hostedMdx };
+  return { fileName: (await saved).suggestedFilename(), file, snippet, short };
 }
 
 function skipWithout(generator: string): void {
@@ -93,7 +101,7 @@ for (const [name, build] of Object.entries(generators))
     copied ??= await copyFromShare(terrarium);
 
     const { snippet, short, file } = copied;
-    const hosted = name === 'MDX' ? copied.hostedMdx : copied.hosted;
+    const hosted = hostedScene(name === 'MDX');
     expect(snippet).toMatch(/^<iframe [^\n{}]*><\/iframe>$/);
     writeFileSync(info.outputPath(copied.fileName), file);
 
@@ -149,7 +157,7 @@ for (const [name, build] of Object.entries(generators))
       await context.setOffline(false);
 
       // Docusaurus takes the script in its configuration.
-      const tag = name === 'MDX' ? `<script src="${baseURL}/embed.js"></script>` : '';
+      const tag = `<script src="${baseURL}/embed.js"></script>`;
       await page.goto(await publish(`Before.\n\n${hosted}\n\nAfter.`, 'hosted.html', tag));
 
       const scene = page.frameLocator('terrarium-scene iframe');
@@ -209,9 +217,11 @@ for (const name of ['MDX', 'Hugo'] as const)
     });
 
     const snippet = await copyWith(terrarium);
-    await terrarium.postAs('hosted');
+    await page.locator('[data-edit-script]').click();
 
-    const hosted = await copyWith(terrarium);
+    const markup = await page.locator('[data-figure-script]').inputValue();
+    const hosted = `<script src="${new URL('embed.js', page.url())}" defer></script>${markup}`;
+    await page.locator('[data-edit-script]').click();
 
     await test.step('a mistake keeps the preview and the text', async () => {
       const wrong = script.replace('hide:', 'hdie:');

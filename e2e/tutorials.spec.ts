@@ -369,28 +369,13 @@ test('a scene runs the blocks that it wraps, and reports bad input @long', async
   expect(await errorAfter('src', '/nowhere.yaml')).toMatch(/^src: /);
 });
 
-test("a figure's snippet from Share brings the user's manifest into a post", async ({
-  terrarium,
-  openPost,
-}) => {
-  const { page } = terrarium;
-  await terrarium.open('?preset=default&view=apps');
-  await terrarium.type(
-    `kubectl create ns mine; kubectl create cm motd -n mine --from-literal='A=<b>"&'
-    kubectl create deploy greeter -n mine --image=nginx --replicas=2
-    kubectl set env deploy/greeter -n mine --from=configmap/motd`.replace(/\n */g, '; '),
+test("a close-up in a post shows the author's manifest", async ({ page, openPost, baseURL }) => {
+  const yaml = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: greeter}, spec: {replicas: 2, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: main, image: nginx}]}}}}`;
+  await openPost(
+    `<script src="${baseURL}/embed.js" defer></script><terrarium-scene figure="loop" yaml="${yaml}"></terrarium-scene>`,
   );
-  await expect(terrarium.terminal).toContainText('env updated');
-  await terrarium.goOn();
-  await terrarium.object('Deployment/mine/greeter').getByText('greeter', { exact: true }).click();
-  await terrarium.share();
-  await terrarium.postAs('close-up');
-  await openPost(await page.locator('[data-share-text="figure"]').inputValue());
 
-  const scene = page.locator('terrarium-scene');
-  expect(await scene.getAttribute('yaml')).toContain('<b>"&');
-
-  const frame = scene.frameLocator('iframe');
+  const frame = page.frameLocator('terrarium-scene iframe');
   await expect(frame.locator('[data-closeup]')).toContainText('greeter', { timeout: 60_000 });
   await expect(frame.locator('[data-pod-look="ready"]')).toHaveCount(2);
 });

@@ -1,5 +1,5 @@
 // Finds the scripted scenes in a post's HTML or Markdown without a DOM.
-import { parseDocument, visit, type Document } from 'yaml';
+import { visit, type Document } from 'yaml';
 import { dedent } from '#tutorial/block.ts';
 import type { SceneSource } from './parse-script.ts';
 import { findUnknownAttribute, isSteps, sceneAttributes } from './syntax.ts';
@@ -91,32 +91,3 @@ export function inertYaml(document: Document): string {
 
 /** The element's opening tag. */
 export const headPattern = /<terrarium-scene\b(?:"[^"]*"|'[^']*'|[^>"'])*>/;
-
-/** Braces in the element's attributes become entities. */
-const withInertHead = (markup: string): string =>
-  markup.replace(headPattern, (head) => head.replaceAll('{', '&#123;'));
-
-/** Steps that have none of those signs, or that aren't YAML, keep the author's own formatting. */
-const withInertSteps = (markup: string): string =>
-  withInertHead(markup).replace(
-    /(?<=<script type=["']text\/steps["']>)[^]*?(?=<\/script>)/g,
-    (steps) => {
-      const document = parseDocument(dedent(steps));
-      const isLeftAlone = steps.search(activeSigns) === -1 || document.errors.length > 0;
-      return isLeftAlone ? steps : `\n${inertYaml(document)}`;
-    },
-  );
-
-/**
- * Markdown leaves a script alone only if it starts a block of its own. Otherwise the steps become a
- * list. The result is the same element in HTML.
- */
-export const forMarkdown = (markup: string): string =>
-  withInertSteps(markup).replace(/>\s*(?=<script type=["']text\/)/g, '>\n\n');
-
-/** MDX reads a script's text as Markdown and JSX, so this turns each script into a fenced block. */
-export const forMdx = (markup: string): string =>
-  withInertSteps(markup).replace(
-    /\s*<script type=["']text\/(\w+)["']>([^]*?)<\/script>\s*/g,
-    (_, language: string, text: string) => `\n\n~~~${language}\n${dedent(text).trimEnd()}\n~~~\n\n`,
-  );

@@ -1,6 +1,5 @@
 // `terrarium check` plays a post's scenes, and reports a mistake with its line in the post.
 import { expect, test } from 'vitest';
-import { forMarkdown, forMdx } from '#scripted/markup.ts';
 import { checkScenes, withoutScenes } from './check-scenes.ts';
 
 const scene = (steps: string) =>
@@ -24,8 +23,8 @@ const inline =
 test.each([
   [inline, true, 'failed'],
   [inline, false, 'passed'],
-  [forMarkdown(inline), true, 'passed'],
-  [forMdx(inline), true, 'passed'],
+  [inline.replace('<script', '\n\n<script'), true, 'passed'],
+  [scene('- say: a\n\n- say: b'), true, 'passed'],
 ])('%j, with Markdown %s, has %s', async (post, isMarkdown, verdict) => {
   const results = [];
   for await (const result of checkScenes(post, { findFiles: async () => [] }, isMarkdown))

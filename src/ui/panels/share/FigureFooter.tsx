@@ -3,7 +3,6 @@ import { useMemo, useState, type ReactNode } from 'react';
 import { textsIn } from '#actions/credentials.ts';
 import { defineTexts } from '#actions/text.ts';
 import { isOwn } from '#scene/view/application.ts';
-import { forMarkdown, forMdx } from '#scripted/markup.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import {
@@ -14,9 +13,8 @@ import {
 } from '../../pictures/scripted/standalone.ts';
 import { useStoreState } from '../../store/store.ts';
 import type { Figure } from './figure-editor.ts';
-import { Footer, footerTexts, scriptTag, useDelivery, useHostUrl } from './Footer.tsx';
-import type { Form, LiveFormName } from './FormMenu.tsx';
-import { withReservedHeight, type Heights } from './Ruler.tsx';
+import { Footer, footerTexts, useDelivery } from './Footer.tsx';
+import type { Form } from './FormMenu.tsx';
 import {
   filmImage,
   filmStandalone,
@@ -33,15 +31,9 @@ const texts = defineTexts('figureExport', {
     'Paste it into HTML, Markdown or MDX. Nothing to host. Readers get only what the preview shows.',
   html: 'Put the file beside your post, and paste its iframe. It holds only what the preview shows.',
   image: "The file also holds the script's commands and YAML, even those that are hidden or cut.",
-  script: 'Your post gets the whole script, with the steps that are hidden or cut.',
 });
 
-type FigureFormName = Exclude<Form, LiveFormName>;
-
-function kindOf(form: FigureFormName) {
-  if (form === 'snippet' || form === 'html') return form;
-  return form === 'hosted' || form === 'mdx' ? 'script' : 'image';
-}
+type FigureFormName = Exclude<Form, 'iframe'>;
 
 /** A snippet only has drawings. The other forms can run the script again. */
 function contentsOf(figure: Figure | undefined, isDrawingOnly: boolean) {
@@ -66,7 +58,6 @@ interface FigureFooterProps {
   readonly figure: Figure | undefined;
   /** Undefined until the preview shows `markup`. */
   readonly studio: Studio | undefined;
-  readonly heights: Heights | undefined;
   readonly job: ExportJob;
 }
 
@@ -96,36 +87,17 @@ function useStandalone(figure: Figure | undefined, job: ExportJob) {
   return { made, make };
 }
 
-export function FigureFooter({
-  form,
-  menu,
-  markup,
-  figure,
-  studio,
-  heights,
-  job,
-}: FigureFooterProps) {
+export function FigureFooter({ form, menu, markup, figure, studio, job }: FigureFooterProps) {
   const say = useSay();
-  const kind = kindOf(form);
-  const hostUrl = useHostUrl(form === 'hosted');
+  const kind = form === 'snippet' || form === 'html' ? form : 'image';
   const { copy, save, outcome } = useDelivery(form + markup);
   const { made, make } = useStandalone(figure, job);
-  const carried = useMemo(
-    () => contentsOf(figure, kind === 'snippet' || kind === 'html'),
-    [figure, kind],
-  );
+  const carried = useMemo(() => contentsOf(figure, kind !== 'image'), [figure, kind]);
 
-  const codes: Partial<Record<Form, () => string | undefined>> = {
-    snippet: () => made?.inline,
-    hosted: () =>
-      hostUrl && `${scriptTag(hostUrl)}\n${withReservedHeight(forMarkdown(markup), heights)}`,
-    mdx: () => forMdx(markup),
-  };
-  const text = studio && codes[form]?.();
+  const text = studio && form === 'snippet' ? made?.inline : undefined;
 
   const take = (ready: Studio) => {
-    if (form === 'hosted' || form === 'mdx' || form === 'snippet')
-      copy(text ?? make(ready).then(({ inline }) => inline));
+    if (form === 'snippet') copy(text ?? make(ready).then(({ inline }) => inline));
     else if (form === 'html')
       save(
         make(ready).then(({ html }) => new File([html], standaloneFileName, { type: 'text/html' })),
@@ -134,7 +106,6 @@ export function FigureFooter({
   };
 
   const labelOf = () => {
-    if (form === 'hosted' || form === 'mdx') return say(footerTexts.copy());
     if (form === 'snippet')
       return say(footerTexts.copy()) + (made ? ` · ${made.kilobytes} kB` : '');
     return say(
@@ -145,13 +116,7 @@ export function FigureFooter({
   };
 
   return (
-    <Footer
-      warning={texts[kind]()}
-      needsHost={kind === 'script'}
-      code={{ id: form, text }}
-      outcome={outcome}
-      {...carried}
-    >
+    <Footer warning={texts[kind]()} code={{ id: form, text }} outcome={outcome} {...carried}>
       {job.progress && <ProgressBar progress={job.progress} />}
       <fieldset hidden={job.progress !== undefined}>{menu}</fieldset>
       {form === 'html' && made && (
@@ -164,9 +129,9 @@ export function FigureFooter({
       ) : (
         <Button
           kind="primary"
-          disabled={(kind === 'script' ? text : studio) === undefined}
+          disabled={studio === undefined}
           onClick={() => studio && take(studio)}
-          {...{ [form in codes ? 'data-copy' : 'data-save']: form }}
+          {...{ [form === 'snippet' ? 'data-copy' : 'data-save']: form }}
           data-make-snippet={form === 'snippet' || undefined}
         >
           {labelOf()}

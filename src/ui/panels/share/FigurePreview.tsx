@@ -3,7 +3,6 @@ import { useEffect, useState } from 'react';
 import type { Projector } from '../../pictures/scripted/projector.ts';
 import { ScriptedFigure } from '../../pictures/scripted/ScriptedFigure.tsx';
 import type { Presentation } from './presentation.ts';
-import { Ruler, type Heights } from './Ruler.tsx';
 import { ScenePreview } from './ScenePreview.tsx';
 
 interface PreviewProps {
@@ -12,17 +11,9 @@ interface PreviewProps {
   readonly width: number;
   /** Called with the figure's element, which is at the top left of its own document. */
   readonly onElement: (element: HTMLElement) => void;
-  /** Measuring takes two more layouts, so it's only done if this is set. */
-  readonly onMeasured: ((heights: Heights) => void) | undefined;
 }
 
-export function FigurePreview({
-  projector,
-  presentation,
-  width,
-  onElement,
-  onMeasured,
-}: PreviewProps) {
+export function FigurePreview({ projector, presentation, width, onElement }: PreviewProps) {
   const [height, setHeight] = useState(320);
   const [preview, setPreview] = useState<Document>();
 
@@ -42,13 +33,11 @@ export function FigurePreview({
     return () => observer.disconnect();
   }, [preview, projector, onElement]);
 
-  const { theme, hasButtons, heading, hasCaption } = presentation;
-  const { recording } = projector;
+  const { theme, heading, hasCaption } = presentation;
 
   return (
     <ScenePreview key={theme} {...{ width, height, theme }} onReady={setPreview}>
       <ScriptedFigure key={mounted.key} {...{ projector, width, heading, hasCaption }} />
-      {onMeasured && <Ruler {...{ recording, hasButtons, onMeasured, heading, hasCaption }} />}
     </ScenePreview>
   );
 }

@@ -21,20 +21,16 @@ export const footerTexts = defineTexts('shareFooter', {
 });
 
 /** Where a post should load Terrarium from. A post outlives many releases, so that's this one if the host keeps it. */
-export function useHostUrl(isNeeded: boolean): string | undefined {
+export function useHostUrl(): string | undefined {
   const page = usePage();
   const [url, setUrl] = useState<string>();
   useEffect(() => {
     const { pageUrl } = page.address;
-    if (isNeeded)
-      page.errors.catch(findRelease(pageUrl, release).then((found = pageUrl) => setUrl(found)));
-  }, [page, isNeeded]);
+    page.errors.catch(findRelease(pageUrl, release).then((found = pageUrl) => setUrl(found)));
+  }, [page]);
 
   return url;
 }
-
-export const scriptTag = (hostUrl = ''): string =>
-  `<script src="${hostUrl}embed.js" defer></script>`;
 
 /** A browser only lets a click copy at once, so a text that takes time is handed over as a promise. */
 async function writeToClipboard(text: string | Promise<string>): Promise<void> {

@@ -1,4 +1,4 @@
-// The forms in which something goes into a post, grouped by what the author's site allows.
+// The forms in which something goes into a post.
 import { useEffect, useRef } from 'react';
 import { defineTexts } from '#actions/text.ts';
 import { say } from '../../i18n/say.ts';
@@ -6,42 +6,25 @@ import { say } from '../../i18n/say.ts';
 const texts = defineTexts('postForm', {
   label: 'Form',
   others: 'GIF, SVG, live cluster…',
-  anywhere: 'Figure, with nothing to host',
   snippet: 'Snippet',
   html: 'HTML file',
   gif: 'GIF',
   animated: 'Animated SVG',
   png: 'PNG of this stop',
-  svg: 'SVG of this stop',
-  withHost: 'If you host Terrarium',
-  hosted: 'Hosted figure',
-  mdx: 'Hosted figure for MDX',
-  iframe: 'Live cluster (iframe)',
-  element: 'Live cluster (element)',
-  'close-up': 'Close-up',
+  iframe: 'Live cluster',
 });
 
-const liveForms = ['iframe', 'element', 'close-up'] as const;
-const groups = [
-  ['anywhere', ['snippet', 'html', 'gif', 'animated', 'png', 'svg']],
-  ['withHost', ['hosted', 'mdx', ...liveForms]],
-] as const;
-
-export type Form = (typeof groups)[number][1][number];
-export type LiveFormName = (typeof liveForms)[number];
-
-export const isLiveForm = (form: Form): form is LiveFormName =>
-  liveForms.some((each) => each === form);
+const forms = ['snippet', 'html', 'gif', 'animated', 'png', 'iframe'] as const;
+export type Form = (typeof forms)[number];
 
 interface FormMenuProps {
   /** Until the author chooses one, the menu says what else there is besides the snippet. */
   readonly form: Form | undefined;
-  readonly hasCloseUp: boolean;
   readonly onChange: (form: Form) => void;
 }
 
-export function FormMenu({ form, hasCloseUp, onChange }: FormMenuProps) {
-  // A live form has a footer of its own, so choosing one replaces this menu.
+export function FormMenu({ form, onChange }: FormMenuProps) {
+  // The live cluster has a footer of its own, so choosing it replaces this menu.
   const select = useRef<HTMLSelectElement>(null);
   useEffect(() => {
     if (form !== undefined) select.current?.focus();
@@ -60,17 +43,10 @@ export function FormMenu({ form, hasCloseUp, onChange }: FormMenuProps) {
           {say(texts.others())}
         </option>
       )}
-      {groups.map(([group, forms]) => (
-        <optgroup key={group} label={say(texts[group]())}>
-          {forms.map(
-            (name) =>
-              (hasCloseUp || name !== 'close-up') && (
-                <option key={name} value={name}>
-                  {say(texts[name]())}
-                </option>
-              ),
-          )}
-        </optgroup>
+      {forms.map((name) => (
+        <option key={name} value={name}>
+          {say(texts[name]())}
+        </option>
       ))}
     </select>
   );

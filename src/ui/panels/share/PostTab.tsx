@@ -17,13 +17,12 @@ import { FigureEditor, type EditorState, type Figure } from './figure-editor.ts'
 import { figureExamples } from './figure-examples.ts';
 import { FigureFooter } from './FigureFooter.tsx';
 import { FigurePreview } from './FigurePreview.tsx';
-import { FormMenu, isLiveForm, type Form } from './FormMenu.tsx';
-import { LiveForm, openCloseUp } from './LiveForm.tsx';
+import { FormMenu, type Form } from './FormMenu.tsx';
+import { LiveForm } from './LiveForm.tsx';
 import type { Shared } from './pack-moment.ts';
 import { presentationOf } from './presentation.ts';
-import { figureWidths, type Heights } from './Ruler.tsx';
 import { StopList } from './StopList.tsx';
-import { useExport } from './use-export.ts';
+import { figureWidths, useExport } from './use-export.ts';
 import { useTyping } from './use-typing.ts';
 import css from './post.module.css';
 import share from './share.module.css';
@@ -83,13 +82,11 @@ function showStop(projector: Projector, index: number): void {
 }
 
 export function PostTab({ shared }: { readonly shared: Shared }) {
-  const page = usePage();
   const [form, setForm] = useState<Form>();
-  const closeUp = useMemo(() => openCloseUp(page), [page]);
-  const menu = <FormMenu {...{ form }} hasCloseUp={closeUp !== undefined} onChange={setForm} />;
+  const menu = <FormMenu {...{ form }} onChange={setForm} />;
 
-  return form !== undefined && isLiveForm(form) ? (
-    <LiveForm {...{ form, shared, closeUp, menu }} />
+  return form === 'iframe' ? (
+    <LiveForm {...{ shared, menu }} />
   ) : (
     <FigureForm form={form ?? 'snippet'} {...{ shared, menu }} />
   );
@@ -109,7 +106,6 @@ function FigureForm({ shared, form, menu }: FigureFormProps) {
 
   const { projector, choose } = usePreviewProjector(figure);
   const [element, setElement] = useState<HTMLElement>();
-  const [heights, setHeights] = useState<Heights>();
   const [width, setWidth] = useState(figureWidths[innerWidth < 600 ? 'narrow' : 'wide']);
   const [isScriptOpen, setIsScriptOpen] = useState(false);
   const job = useExport();
@@ -154,11 +150,7 @@ function FigureForm({ shared, form, menu }: FigureFormProps) {
 
         <div className={css.stage} aria-busy={work !== 'none'}>
           {projector && (
-            <FigurePreview
-              {...{ projector, presentation, width }}
-              onElement={setElement}
-              onMeasured={form === 'hosted' ? setHeights : undefined}
-            />
+            <FigurePreview {...{ projector, presentation, width }} onElement={setElement} />
           )}
           <div className={css.player}>
             <span role="status">
@@ -197,7 +189,7 @@ function FigureForm({ shared, form, menu }: FigureFormProps) {
           </button>
         </div>
       </div>
-      <FigureFooter {...{ form, menu, markup, figure, studio, heights, job }} />
+      <FigureFooter {...{ form, menu, markup, figure, studio, job }} />
     </>
   );
 }

@@ -11,7 +11,9 @@ import type { Standalone } from '../../pictures/scripted/standalone.ts';
 import { Store } from '../../store/store.ts';
 import { usePage } from '../../store/use-page.ts';
 import type { Presentation } from './presentation.ts';
-import { figureWidths } from './Ruler.tsx';
+
+/** The widths of a post's column on a desktop and on a phone, in CSS pixels. */
+export const figureWidths = { wide: 700, narrow: 360 };
 
 /** A preview that is ready to be filmed. */
 export interface Studio {

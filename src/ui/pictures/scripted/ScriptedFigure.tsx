@@ -33,8 +33,6 @@ interface FigureProps extends Framing {
   readonly projector: Projector;
   /** In CSS pixels. */
   readonly width: number;
-  /** Takes up its space, but doesn't draw the picture. */
-  readonly isBlank?: boolean;
   /** The controls, beside the caption. */
   readonly children?: ReactNode;
 }
@@ -50,14 +48,7 @@ function usePlan({ recording }: Projector, width: number, only: number | undefin
   }, [recording, width, measure, only]);
 }
 
-export function ScriptedFigure({
-  projector,
-  width,
-  heading,
-  hasCaption,
-  isBlank,
-  children,
-}: FigureProps) {
+export function ScriptedFigure({ projector, width, heading, hasCaption, children }: FigureProps) {
   const { frames, language, timeline } = projector.recording;
   const index = useStoreState(projector, (state) => state.index);
   const isCropped = useStoreState(projector, (state) => state.isCropped);
@@ -70,7 +61,7 @@ export function ScriptedFigure({
         className={css.figure}
         style={{ width }}
         lang={language}
-        data-figure={!isBlank || undefined}
+        data-figure
         data-cropped={isCropped}
         data-step={projector.frame.step}
       >
@@ -79,7 +70,9 @@ export function ScriptedFigure({
           <TimelineShot model={timeline} shownMs={projector.frame.sceneMs} />
         ) : (
           <div className={css.picture} style={{ height: plan.height }} inert>
-            <PageContext value={projector.page}>{!isBlank && <Drawing shot={shot} />}</PageContext>
+            <PageContext value={projector.page}>
+              <Drawing shot={shot} />
+            </PageContext>
             {shot.notes.map(({ x, y }, at) => (
               <b key={at} className={css.number} style={{ left: x, top: y }}>
                 {at + 1}
