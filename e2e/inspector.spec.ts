@@ -27,7 +27,7 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   ]);
 
   await terrarium.pods('ready', 'default/web-').click();
-  await page.getByRole('tab', { name: 'Route' }).click();
+  await page.locator('[data-opens="way"]').click();
   await expect(
     terrarium.element('process:m-k8s/kube-apiserver'),
     'the packet ends there',
@@ -148,7 +148,7 @@ test('a stand-in is told to fail, and a registry shows its missing images @long'
   await expect(card.locator('pre:visible')).toContainText('ngnix');
 
   await terrarium.pods('ready', 'default/billing-').click();
-  await card.getByRole('tab', { name: 'Stand-in' }).click();
+  await card.locator('[data-opens="standIn"]').click();
   await card.getByLabel('Failing requests').fill('half');
   await expect(card.getByRole('alert')).toHaveText('Enter a value such as 10%.');
   await expect(card.getByRole('button', { name: 'Apply' })).toBeDisabled();

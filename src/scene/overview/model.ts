@@ -14,6 +14,8 @@ export interface Fact {
   readonly label: Words;
   readonly value: Words;
   readonly isBad?: boolean | undefined;
+  /** The tab of Details that explains it. */
+  readonly tab?: string;
 }
 
 export interface Box {

@@ -147,9 +147,10 @@ export function podOverview(sources: Sources, pod: PodRecord): Overview {
       label: common.status(),
       value: `${pod.status}, ${pod.readyContainers}/${pod.totalContainers}`,
       isBad: pod.mark === 'failing' || pod.actual === 'down',
+      tab: 'why',
     },
-    { label: texts.node(), value: shortMachine(pod.node) || common.none() },
-    { label: common.address(), value: pod.ip || common.none() },
+    { label: texts.node(), value: shortMachine(pod.node) || common.none(), tab: 'decisions' },
+    { label: common.address(), value: pod.ip || common.none(), tab: 'way' },
     { label: texts.restarts(), value: String(pod.restarts) },
   ];
 

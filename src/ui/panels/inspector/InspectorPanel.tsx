@@ -57,6 +57,13 @@ function Selection({ id }: { readonly id: string }) {
 
   const isGone = record === undefined && /^(pod|object|machine):/.test(id);
   const tabs = tabsOf(scene, id, overview?.example).filter((tab) => hasPictures || !tab.isPicture);
+  const listed = tabs.filter((tab) => !tab.isBehindFact || tab.name === chosen);
+  const links = new Map(
+    tabs.map((tab) => [
+      tab.name,
+      { title: say(tabTitles[tab.name]()), onClick: () => choose(tab.name) },
+    ]),
+  );
 
   return (
     <Tabs.Root
@@ -76,7 +83,7 @@ function Selection({ id }: { readonly id: string }) {
         <Actions id={id} />
       </div>
       <Tabs.List className={css.tabs}>
-        {(['overview', ...tabs.map((tab) => tab.name)] as const).map((tab) => (
+        {(['overview', ...listed.map((tab) => tab.name)] as const).map((tab) => (
           <Tabs.Trigger key={tab} value={tab}>
             {say(tabTitles[tab]())}
           </Tabs.Trigger>
@@ -88,10 +95,10 @@ function Selection({ id }: { readonly id: string }) {
             {say(isPast ? texts.absent() : texts.deleted())}
           </p>
         ) : (
-          <OverviewTab {...{ id, record, sentence, overview, hasPictures }} />
+          <OverviewTab {...{ id, record, sentence, overview, hasPictures, links }} />
         )}
       </Tabs.Content>
-      {tabs.map((tab) => (
+      {listed.map((tab) => (
         <Tabs.Content
           key={tab.name}
           value={tab.name}

@@ -40,6 +40,8 @@ const texts = defineTexts('details.overview', {
   unready: 'not ready',
   machine: 'Machine',
   cutOff: 'disconnected',
+  image: 'Image',
+  standIn: 'stand-in',
   thisPod: 'this pod',
   present: 'Shows the present',
 });
@@ -82,6 +84,11 @@ function stateFacts(scene: SceneState, id: string): readonly Fact[] {
     },
   ];
 }
+
+const imageFacts = (scene: SceneState, record: SceneRecord | undefined): readonly Fact[] =>
+  record?.table === 'pod' && hasStandIn(scene, record)
+    ? [{ label: texts.image(), value: texts.standIn(), tab: 'standIn' }]
+    : [];
 
 /** The object whose problems it has. A ready pod doesn't inherit its workload's. */
 function problemRefOf(
@@ -135,14 +142,17 @@ interface Props {
   readonly sentence: string | undefined;
   readonly overview: Overview | undefined;
   readonly hasPictures: boolean;
+  /** What opens each of the selection's tabs, by its name. */
+  readonly links: ReadonlyMap<string, { readonly title: string; readonly onClick: () => void }>;
 }
 
-export function OverviewTab({ id, record, sentence, overview, hasPictures }: Props) {
+export function OverviewTab({ id, record, sentence, overview, hasPictures, links }: Props) {
   const page = usePage();
   const words = useWords();
   const scene = useScene((state) => state);
   const { facts = [], owners = [], diagram, stake, isPresent }: Partial<Overview> = overview ?? {};
   const closeUp = hasPictures && record && overview && closeUpOf(scene, record, overview);
+  const mainFacts = [...stateFacts(scene, id), ...facts].slice(0, maxFacts);
   const isVisitors = id === 'machine:traffic';
   const loss = isVisitors ? undefined : (stakeOf(page, record) ?? stake);
 
@@ -152,7 +162,11 @@ export function OverviewTab({ id, record, sentence, overview, hasPictures }: Pro
         {owners.length > 0 ? <Owners owners={owners} /> : words(overview?.sentence ?? sentence)}
       </p>
       {!(closeUp && selfContained.includes(closeUp.name)) && (
-        <Facts facts={[...stateFacts(scene, id), ...facts]} isPresent={isPresent === true} />
+        <Facts
+          facts={[...mainFacts, ...imageFacts(scene, record)]}
+          links={links}
+          isPresent={isPresent === true}
+        />
       )}
       <Notes record={record} />
       {isVisitors && page.can.runCommands && <VisitorsControl />}
@@ -172,8 +186,9 @@ export function OverviewTab({ id, record, sentence, overview, hasPictures }: Pro
 
 function Facts({
   facts,
+  links,
   isPresent,
-}: {
+}: Pick<Props, 'links'> & {
   readonly facts: readonly Fact[];
   readonly isPresent: boolean;
 }) {
@@ -183,10 +198,18 @@ function Facts({
   return (
     <div className={css.facts}>
       <dl>
-        {facts.slice(0, maxFacts).map(({ label, value, isBad }, at) => (
+        {facts.map(({ label, value, isBad, tab = '' }, at) => (
           <div key={at} data-bad={isBad}>
             <dt>{words(label)}</dt>
-            <dd>{words(value)}</dd>
+            <dd>
+              {links.has(tab) ? (
+                <button type="button" {...links.get(tab)} data-opens={tab}>
+                  {words(value)}
+                </button>
+              ) : (
+                words(value)
+              )}
+            </dd>
           </div>
         ))}
       </dl>

@@ -60,6 +60,8 @@ interface Tab {
   readonly name: keyof typeof tabTitles;
   readonly body: ReactNode;
   readonly isPicture?: boolean;
+  /** It opens from the fact that it explains, and is listed only while it's open. */
+  readonly isBehindFact?: boolean;
 }
 
 type Tabs = readonly (Tab | false)[];
@@ -85,13 +87,11 @@ const closeUp = (name: Tab['name'], subject: Subject | undefined): Tab => ({
 
 const storedTabs = (
   object: Pick<ObjectRecord, 'apiVersion' | 'kind' | 'resource' | 'namespace' | 'name'>,
-) => [tab('yaml', <ObjectYaml {...object} />), tab('events', <Events {...object} />)];
+) => [tab('events', <Events {...object} />), tab('yaml', <ObjectYaml {...object} />)];
 
 function podTabs(scene: SceneState, pod: PodRecord): Tabs {
   const { id, namespace, name, node, ip, isStatic } = pod;
-  return [
-    present('logs', <PodLogs pod={pod} />),
-    ...storedTabs({ apiVersion: 'v1', kind: 'Pod', resource: 'pods', namespace, name }),
+  const explanations = [
     tab('why', <Why of={id} />),
     // For an unscheduled pod, the scheduler's decision is already in the overview.
     node !== '' &&
@@ -99,6 +99,12 @@ function podTabs(scene: SceneState, pod: PodRecord): Tabs {
       closeUp('decisions', { name: 'choice', pod: `${namespace}/${name}` }),
     ip !== '' && present('way', <PacketWay from={id} start={{ machine: node, process: name }} />),
     hasStandIn(scene, pod) && present('standIn', <StandIn pod={pod} />),
+  ];
+
+  return [
+    present('logs', <PodLogs pod={pod} />),
+    ...storedTabs({ apiVersion: 'v1', kind: 'Pod', resource: 'pods', namespace, name }),
+    ...explanations.map((each) => each && { ...each, isBehindFact: true }),
   ];
 }
 
