@@ -109,6 +109,7 @@ test('only a click picks the row and the layer, and many rows scroll', async ({
   await expect(page.locator('[data-workload][data-open]')).toHaveCount(0);
 
   await page.locator('[data-health]').click();
+  await page.locator('[data-further] summary').first().click();
   await page.locator('[data-show-on-map]:visible').first().click();
   await expect(map).toHaveAttribute('data-layer', 'resources');
   await expect(map.getByText('needs 64').first()).toBeInViewport();

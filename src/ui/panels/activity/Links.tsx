@@ -144,6 +144,7 @@ function Suggestion({ entry }: { readonly entry: Entry }) {
   const scene = useScene((state) => (isRevival ? state : undefined));
   const harder = scene && harderFailure(scene, String(action?.params['machine']));
   const first = useFirstStep();
+  const hasProblems = useShownProblems().some(({ level }) => level !== 'note');
   if (first !== undefined && awaitedRepair === undefined && isOnFirstPath(entry))
     return (
       <button type="button" onClick={first.take} data-suggestion={first.name} data-offer>
@@ -154,6 +155,8 @@ function Suggestion({ entry }: { readonly entry: Entry }) {
   // A fault's remedy is already in its heading.
   const offer = awaitedRepair ?? harder ?? (remedy === undefined ? end?.next : undefined);
   if (offer === undefined) return null;
+  // Deleting a healthy pod is an experiment. Beside a problem, it would look like the fix.
+  if (hasProblems && offer.label.key === 'offer.pod-start.delete') return null;
 
   return (
     <button

@@ -178,33 +178,21 @@ function Actions({ problem }: { readonly problem: Problem }) {
             {say(texts.line())}
           </Button>
         )}
-        {page.apps.pinnedPicture !== 'apps' && <ShowOnMap problem={problem} />}
       </div>
     </>
   );
 }
 
-function ShowOnMap({ problem: { object, places } }: { readonly problem: Problem }) {
+/** Folded: the problem's place on the map, the commands that reveal it on any cluster, and the related lesson. */
+function Further({ problem: { object, places, commands, lesson } }: { readonly problem: Problem }) {
   const page = usePage();
   const say = useSay();
   const [offer, setOffer] = useState<MapOffer>();
   useEffect(() => {
-    page.errors.catch(findOnMap(page, { object, places }).then(setOffer));
+    if (page.can.runCommands && page.apps.pinnedPicture !== 'apps')
+      page.errors.catch(findOnMap(page, { object, places }).then(setOffer));
   }, [page, object, places]);
-  if (offer === undefined) return null;
-
-  return (
-    <Button onClick={offer.show} data-show-on-map>
-      {say(offer.label)}
-    </Button>
-  );
-}
-
-/** The commands that reveal the problem on any cluster, and the related lesson. */
-function Further({ problem: { commands, lesson } }: { readonly problem: Problem }) {
-  const page = usePage();
-  const say = useSay();
-  if (commands.length === 0) return null;
+  if (commands.length === 0 && offer === undefined) return null;
 
   const run = (line: string) => {
     showPanel(page, 'terminal');
@@ -212,11 +200,16 @@ function Further({ problem: { commands, lesson } }: { readonly problem: Problem 
   };
 
   return (
-    <div className={css.further}>
-      <p className={css.label}>{say(texts.commands())}</p>
+    <details className={css.further} data-further>
+      <summary className={css.label}>{say(texts.further())}</summary>
+      {offer && (
+        <button type="button" onClick={offer.show} data-show-on-map>
+          {say(offer.label)}
+        </button>
+      )}
       {commands.map((line) => (
         <button key={line} type="button" disabled={!page.can.runCommands} onClick={() => run(line)}>
-          {line}
+          <code>{line}</code>
         </button>
       ))}
       {lesson !== undefined && page.can.runCommands && (
@@ -224,6 +217,6 @@ function Further({ problem: { commands, lesson } }: { readonly problem: Problem 
           {say(texts.lesson())}
         </a>
       )}
-    </div>
+    </details>
   );
 }

@@ -13,7 +13,7 @@ export const texts = defineTexts('problems', {
   why: 'Explain',
   line: 'Go to the line',
   lesson: 'Open the related lesson',
-  commands: 'Check it with these commands',
+  further: 'More ways to check',
   tryRepair: 'Try a fix',
   trying: 'Trying it on a copy of your cluster…',
   helps: 'This fix worked on a copy of your cluster',
