@@ -70,6 +70,7 @@ function fileItems(page: Page, file: OpenFile, opened: readonly string[]): MenuI
     ...opened
       .filter((other) => other !== path)
       .map((other) => ({ label: nameOf(other), run: andShow(() => page.files.open(other)) })),
+    { label: say(deskLabels['files.create']()), run: andShow(() => page.files.openNew()) },
     { label: say(texts.browse()), run: andShow(() => page.files.showList()) },
     !isSaved && {
       group,

@@ -131,6 +131,14 @@ export class FilesStore extends Store<FilesState> {
     }));
   }
 
+  /** Opens an empty file under a name that is free. */
+  openNew(): void {
+    const texts = this.texts();
+    let path = pathOf('new.yaml');
+    for (let number = 2; path in texts; number++) path = pathOf(`new-${number}.yaml`);
+    this.open(path, '');
+  }
+
   noteUploaded(names: readonly string[]): void {
     this.setState({ uploaded: names });
   }
