@@ -201,7 +201,7 @@ test('a link opens its step even with punctuation stuck to it, and one that diff
   );
 });
 
-test('a long replay can be cancelled, an unattended page pauses, and a copy has the objects @long', async ({
+test('a long replay can be cancelled, and an unattended page pauses @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;

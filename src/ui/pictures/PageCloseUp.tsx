@@ -62,12 +62,14 @@ interface LiveProps {
   readonly subject: Subject;
   /** Rendered after the close-up, and only if there is one. */
   readonly children?: ReactNode;
+  /** Rendered while there is none. */
+  readonly fallback?: ReactNode;
 }
 
-/** Follows the current point in time. Draws nothing if its subject doesn't exist. */
-export function LiveCloseUp({ subject, children }: LiveProps) {
+/** Follows the current point in time. */
+export function LiveCloseUp({ subject, children, fallback }: LiveProps) {
   const model = useAnswer({ query: 'close-up', subject });
-  if (model === undefined) return null;
+  if (model === undefined) return fallback;
   return (
     <>
       <PageCloseUp model={model} />

@@ -79,7 +79,7 @@ const closeUp = (name: Tab['name'], subject: Subject | undefined): Tab => ({
     subject === undefined ? (
       <Nothing />
     ) : (
-      <LiveCloseUp subject={subject}>
+      <LiveCloseUp subject={subject} fallback={<Nothing />}>
         <Enlarge subject={subject} />
       </LiveCloseUp>
     ),

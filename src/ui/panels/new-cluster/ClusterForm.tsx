@@ -39,7 +39,13 @@ function Thumbnail({ kind }: { readonly kind: string }) {
   const three = [0, 1, 2].map((key) => <i key={key} />);
   return (
     <span className={css.thumbnail} data-of={kind} aria-hidden="true">
-      <span>{kind === 'ha' ? three : <i>{kind === 'cloud' && <Cloud size={16} />}</i>}</span>
+      <span>
+        {kind === 'ha' || kind === 'bare' ? (
+          three
+        ) : (
+          <i>{kind === 'cloud' && <Cloud size={16} />}</i>
+        )}
+      </span>
       <span>{three}</span>
     </span>
   );

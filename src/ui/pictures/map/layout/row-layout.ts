@@ -129,7 +129,11 @@ function placeLines(
     });
 
     const own = line.services.flatMap(({ id }) => content.details?.services[id] ?? []);
-    const area = { x: indent, y: Math.max(bottom(handle), labelBottom) + 1, w: side - 8 - indent };
+    const area = {
+      x: indent,
+      y: Math.max(bottom(handle), labelBottom) + 1,
+      w: (given ? right(handle) : side - 8) - indent,
+    };
     const [note] = noteOf(line.services[0].id, own, area, 'service', context);
     if (note !== undefined) facts.push(note);
 
