@@ -27,7 +27,7 @@ export const readingMs = (text: string): number =>
   text === '' ? 0 : 1100 + text.length * (/[가-힣]/.test(text) ? 70 : 38);
 
 /** In the order of the workloads' colors in `ui/design/tokens.css`. */
-export const colorNames = ['blue', 'yellow', 'teal', 'navy', 'purple', 'green', 'brown'];
+export const colorNames = ['blue', 'yellow', 'teal', 'purple', 'green', 'navy', 'brown'];
 
 /** Scripts are untrusted. Lengths are in characters. */
 export const limits = {
