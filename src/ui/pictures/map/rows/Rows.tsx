@@ -20,6 +20,7 @@ import { headings, notes } from '../texts.ts';
 import { measure } from '../layout/wrap.ts';
 import { podHeight } from '../layout/cell-layout.ts';
 import css from './rows.module.css';
+import { useShownProblems } from '../../../store/picture/shown-problems.ts';
 
 const RowButtons = lazy(() => import('./RowButtons.tsx'));
 
@@ -183,7 +184,13 @@ function ServiceHandle({ line, rect, color }: LineProps & { readonly rect: Rect 
   const [{ id, namespace, name }] = services;
   const light = useLight(objectElementId(`Service/${namespace}/${name}`));
   const isChosen = useView((view) => view.selected === id);
-  const state = say(isEmpty ? notes.noEndpoints() : notes.endpoints({ count: endpoints.size }));
+  const problem = useShownProblems().find(
+    ({ level, object }) =>
+      level === 'broken' && services.some((each) => object === `Service/${namespace}/${each.name}`),
+  );
+  const state = say(
+    isEmpty ? notes.noEndpoints() : (problem?.title ?? notes.endpoints({ count: endpoints.size })),
+  );
   const description = `${services.map((each) => `Service ${each.name}`).join(', ')}: ${state}`;
 
   return (
@@ -196,6 +203,7 @@ function ServiceHandle({ line, rect, color }: LineProps & { readonly rect: Rect 
       aria-label={description}
       data-thing={id}
       data-empty={isEmpty}
+      data-broken={problem !== undefined}
       data-public={line.hasIngress || publicTypeOf(line) !== undefined}
       data-light={light}
       data-chosen={isChosen}
