@@ -16,12 +16,17 @@ const texts = defineTexts('wait', {
   termination: '{{name}} gets SIGKILL, unless it exits within its grace period.',
 });
 
+const backoffs: readonly WaitRecord['reason'][] = ['restart-backoff', 'pull-backoff'];
+
 /** Election timers end within a second or two, which is too fast to read about. */
-export const useNextWait = (): WaitRecord | undefined =>
-  useWait(
-    ({ reason, subject }) =>
-      reason === 'lease' || (reason !== 'election' && !subject.startsWith('kube-system/')),
-  );
+const isTold = ({ reason, subject }: WaitRecord): boolean =>
+  reason === 'lease' || (reason !== 'election' && !subject.startsWith('kube-system/'));
+
+/** A failing pod's backoff comes again and again, so any other timer matters more. */
+export function useNextWait(): WaitRecord | undefined {
+  const first = useWait(isTold);
+  return useWait((wait) => isTold(wait) && !backoffs.includes(wait.reason)) ?? first;
+}
 
 export function describeWait(wait: WaitRecord, scene: SceneState): Sentence {
   const { reason, subject } = wait;
