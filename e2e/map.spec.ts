@@ -42,6 +42,14 @@ test('Apply plays its effects in order, and the next offer is a Service @everywh
   expect(lit.length).toBeGreaterThan(1);
   expect(lit).toEqual(order.filter((program) => lit.includes(program)));
   expect(await tokens()).not.toEqual([]);
+  await expect(page.locator('[data-chapter-number]')).toHaveText([
+    /API server/,
+    /etcd/,
+    /controllers/,
+    /scheduler/,
+    /kubelet/,
+  ]);
+  await expect(page.locator('[data-chapter-numbers] > *')).toHaveCount(terrarium.phone ? 0 : 5);
 
   await page.locator('[data-suggestion]').click();
   await expect(page.locator('[data-service="default/hello"] [data-endpoint]')).toHaveCount(3);

@@ -220,7 +220,7 @@ class Recorder {
       this.letRequestsFade(step);
     }
 
-    cluster.control({ control: 'motion', isSlow: this.isSlow(step) });
+    cluster.control({ control: 'motion', isSlow: this.isSlow(step), isFigure: true });
     cluster.dots = [];
     this.visitors = new StepVisitors(cluster.nowMs);
     this.readCaptions.clear();

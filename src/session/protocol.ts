@@ -28,6 +28,7 @@ import type { Cost } from '#scene/timeline/costs.ts';
 import type { Interval, TimelineQuestion } from '#scene/timeline/model.ts';
 import type { MechanismCloseUps } from '#scene/map/mechanism.ts';
 import type { WorkloadOutcome } from '#scene/map/workload-outcomes.ts';
+import type { Chapter } from '#scene/story/chapters.ts';
 
 /**
  * Identifies a story step in a link. It uses neither event ids nor step numbers, because those
@@ -234,7 +235,13 @@ export type Control =
    * scene falls behind the present while an input's effects are played. With `isDetailed`, they
    * are followed through each component.
    */
-  | { readonly control: 'motion'; readonly isSlow: boolean; readonly isDetailed?: boolean }
+  | {
+      readonly control: 'motion';
+      readonly isSlow: boolean;
+      readonly isDetailed?: boolean;
+      /** A figure has its own captions and pauses, so it gets hops without chapters. */
+      readonly isFigure?: boolean;
+    }
   /** Ends the current slow motion. With `isFinal`, it doesn't resume after a wait either. */
   | { readonly control: 'catch-up'; readonly isFinal?: boolean }
   /** Says that the next command is one line that the user has typed. The map catches up for it. */
@@ -534,6 +541,8 @@ export interface Entry {
   readonly hasNoStory?: boolean;
   /** Its story's steps so far. Empty if it has no story. */
   readonly steps: readonly LogLine[];
+  /** Its chapters so far. A command that only reads has none. */
+  readonly chapters?: readonly Chapter[];
   readonly result?: Story['result'];
   /** What it cost the visitors, for each Service. */
   readonly costs?: readonly Cost[] | undefined;
@@ -562,11 +571,14 @@ export interface Outcome {
 export interface Motion extends Pick<Story, 'root' | 'line' | 'remedy'> {
   /** Undefined until the story has a step. */
   readonly title: Sentence | undefined;
-  readonly log: readonly LogLine[];
+  readonly chapters: readonly Chapter[];
   /** The hop that is playing. `number` counts from 1. */
   readonly hop:
     | (Pick<Hop, 'beat' | 'sentence' | 'arrows' | 'acting' | 'travelMs'> & {
         readonly number: number;
+        readonly chapter?: Chapter | undefined;
+        /** Whether this visit meets its kind of chapter for the first time. */
+        readonly isSpotlit?: boolean;
       })
     | undefined;
   /** The story's main sentence and its suggestion, once it is over. */

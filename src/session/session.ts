@@ -298,7 +298,7 @@ export class Session {
         player.foldIdle = control.on;
         return;
       case 'motion':
-        return player.drawMap(control.isSlow, control.isDetailed === true);
+        return player.drawMap(control);
       case 'catch-up':
         return player.slowMotion?.skip(control.isFinal);
       case 'typing':

@@ -1,4 +1,4 @@
-// The chapters of a story, as labeled on its progress bar.
+// The beats of a story, as labeled on its progress bar.
 import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
 
 const titles = defineTexts('beat', {

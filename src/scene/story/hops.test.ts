@@ -1,8 +1,9 @@
-// Tests which chapters slow motion plays, on literal bursts.
+// Tests what slow motion plays, and its chapters, on literal bursts.
 import { describe, expect, it } from 'vitest';
 import { verbatim } from '#actions/text.ts';
 import { hopsOf, type Detail } from './hops.ts';
 import type { Burst, NumberedStep } from './story.ts';
+import { inChapters } from './chapters.ts';
 
 /** A step's sentence is its beat. */
 const step = (beat: string, atMs: number, more?: Partial<NumberedStep>): NumberedStep => ({
@@ -27,6 +28,9 @@ const burst = (steps: readonly NumberedStep[], ...wavesMs: readonly number[]): B
     highlighted: [],
     fromMs: atMs,
     toMs: atMs,
+    state: 'creating',
+    replaces: false,
+    isAside: false,
   })),
   stepNumber: 1,
   isFirstCreation: false,
@@ -47,13 +51,16 @@ const played = (...args: Parameters<typeof hopsOf>): string =>
     .filter(({ durationMs }) => durationMs > 0)
     .map(({ beat }) => beat)
     .join(' ');
-const logged = (...args: Parameters<typeof hopsOf>) =>
-  hopsOf(...args).flatMap(({ lines }) => lines.map(({ sentence }) => sentence.params['text']));
+const kindsOf = (...args: Parameters<typeof hopsOf>) =>
+  inChapters(hopsOf(...args))
+    .at(-1)
+    ?.chapters.map(({ kind }) => kind)
+    .join(' ');
 
 describe('hopsOf', () => {
   it.each<[string, readonly Burst[], Detail, string]>([
     ['a typed change is a flash and its waves', [scaleUp], 'changes', 'request pods pods'],
-    ['an Apply button plays the trip', [scaleUp], 'trip', 'request etcd pods pods'],
+
     ['a lesson can follow each component', [scaleUp], 'everything', inFull],
     ['so does the first creation', [{ ...scaleUp, isFirstCreation: true }], 'changes', inFull],
     [
@@ -75,42 +82,62 @@ describe('hopsOf', () => {
       'node pods eviction',
     ],
     [
-      'ten chapters follow the trip, however long the rollout is',
+      'ten waves follow the trip, however long the rollout is',
       [burst(trip), ...waves(40)],
-      'trip',
-      `request etcd ${pods(10)}`,
+      'changes',
+      `request ${pods(10)}`,
     ],
     ['a rest begins a new row', [...waves(12), ...waves(2, 21_000)], 'changes', pods(12)],
   ])('%s', (_name, bursts, detail, expected) => {
     expect(played(bursts, detail)).toBe(expected);
   });
 
-  it('skips a whole row that begins soon after the user caught up, and logs the same', () => {
-    const bursts = [...waves(10), ...waves(1, 60_000)];
+  it('skips a whole row that begins soon after the user caught up, and has the same chapters', () => {
+    const bursts = [scaleUp, ...waves(10), ...waves(1, 60_000)];
     expect(played(bursts, 'changes', 500)).toBe('pods');
-    expect(logged(bursts, 'changes', 500)).toEqual(logged(bursts, 'changes'));
-  });
-
-  it('logs the request, each wave, and the first and last step that it stands for', () => {
-    const expected = ['request', 'controllers', 'wave', 'kubelet', 'wave', 'ready'];
-    expect(logged([scaleUp], 'changes')).toEqual(expected);
-    expect(logged(waves(40), 'changes')).toHaveLength(10);
-  });
-
-  it.each([
-    [600, 'ready'],
-    [590, 'wave'],
-  ])('says once that pods are Ready, with a report at %i ms', (atMs, expected) => {
-    const plain = burst([step('ready', atMs, { id: 'pod-ready:#0' })], 600);
-    const sentence = { ...verbatim('wave'), key: 'wave.ready' };
-    const ready = { ...plain, waves: plain.waves.map((wave) => ({ ...wave, sentence })) };
-
-    expect(logged([ready], 'changes')).toEqual([expected]);
+    expect(kindsOf(bursts, 'changes', 500)).toEqual(kindsOf(bursts, 'changes'));
   });
 
   it('lights up etcd in the flash, and leaves the map 300 ms before any result', () => {
     const hops = hopsOf([scaleUp], 'changes');
     expect(hops[0]?.acting).toEqual(['request', 'etcd']);
     expect(Math.min(...hops.map(({ travelMs }) => travelMs))).toBeGreaterThanOrEqual(300);
+  });
+});
+
+describe('chapters', () => {
+  const routine = usual.map((each) => ({ ...each, isRoutine: true }));
+  const rejection = step('request', 3, { id: 'rejection:#0' });
+
+  it.each<[string, readonly Burst[], Detail, string]>([
+    ['a creation has five', [scaleUp], 'everything', 'request etcd controllers scheduler kubelet'],
+    [
+      'a second object adds none',
+      [scaleUp, scaleUp],
+      'everything',
+      'request etcd controllers scheduler kubelet',
+    ],
+    [
+      'a later change begins at the decision',
+      [burst([...trip, ...routine], 10), ...waves(40)],
+      'changes',
+      'controllers',
+    ],
+    ['a write that no controller acts on has its request', [burst(trip)], 'changes', 'request'],
+    ['a rejection is where it stops', [burst([rejection])], 'changes', 'stop'],
+    [
+      'the demo and the visitors get none',
+      [burst([step('fault', 1), step('traffic', 2), step('service', 3, { isAside: true })])],
+      'changes',
+      'fault',
+    ],
+    [
+      'a node is news again after a wait',
+      [burst([step('node', 1)]), burst([step('node', 900)]), burst([step('node', 60_000)])],
+      'changes',
+      'node node',
+    ],
+  ])('%s', (_name, bursts, detail, expected) => {
+    expect(kindsOf(bursts, detail)).toBe(expected);
   });
 });

@@ -1,14 +1,11 @@
-// Chooses what slow motion plays of a story, and for how long. A chapter is a list of hops.
+// Chooses what slow motion plays of a story, and for how long. chapters.ts groups these hops.
 import type { Sentence } from '#actions/text.ts';
 import type { Arrow, Burst, ElementId, NumberedStep, StoryStep, Wave } from './story.ts';
-
-/** A line of the log. `step` is the 1-based step that explains it. */
-type HopLine = Pick<StoryStep, 'sentence' | 'settings' | 'atMs'> & { readonly step: number };
 
 /** One movement on the map. Its arrows travel together. */
 export interface Hop {
   readonly beat: string;
-  /** What the caption says while it plays. */
+  /** A figure's caption. The page says its chapter's sentence instead. */
   readonly sentence: Sentence;
   readonly arrows: readonly Arrow[];
   /** The components and pods that light up. */
@@ -17,24 +14,28 @@ export interface Hop {
   readonly stepMs: number;
   /** The moment that the map shows once the arrows have arrived. */
   readonly atMs: number;
-  /** What it adds to the log. A watch event adds nothing. */
-  readonly lines: readonly HopLine[];
-  /** Real time. A hop that takes none is only logged. */
+  /** The steps that it stands for. */
+  readonly steps: readonly NumberedStep[];
+  /** Set if it plays a whole wave, or a whole trip to etcd. */
+  readonly wave?: Wave;
+  readonly isFlash?: true;
+  /** Real time. A hop that takes none isn't played. */
   readonly durationMs: number;
   /** The part of its duration in which the arrows travel. Then its result appears. */
   readonly travelMs: number;
 }
 
-type Chapter = readonly Hop[];
+/** Consecutive hops of one beat. */
+type Passage = readonly Hop[];
 
 /**
  * How much is played. `changes` shows the trip through the API server and etcd as one flash, and
- * then what changes. `trip` plays that trip in full. `everything` also follows each component.
+ * then what changes. `everything` follows each component.
  */
-export type Detail = 'changes' | 'trip' | 'everything';
+export type Detail = 'changes' | 'everything';
 
-/** Real milliseconds. The hops of a chapter share its time, but none gets less than the minimum. */
-const chapterMs = 1300;
+/** Real milliseconds. The hops of a passage share its time, but none gets less than the minimum. */
+const passageMs = 1300;
 const minHopMs = 650;
 const travelShare = 0.75;
 /** No result appears sooner than after 300 ms, which the map needs to change its focus. */
@@ -45,14 +46,14 @@ const waveTiming = { durationMs: 1000, travelMs: 300 };
 export const justBeforeMs = 0.0001;
 /** Virtual milliseconds. Steps this close together belong to one chain of requests. */
 export const atOnceMs = 100;
-/** A rollout goes on for a long time. After this many chapters in a row, the map catches up. */
-const maxChaptersInARow = 10;
-/** After this many virtual milliseconds without a chapter, the next one starts a new row. */
+/** A rollout goes on for a long time. After this many passages in a row, the map catches up. */
+const maxPassagesInARow = 10;
+/** After this many virtual milliseconds without a passage, the next one starts a new row. */
 export const restMs = 8000;
 
-/** These chapters describe the command or its outcome. Nothing moves in them. */
+/** These passages describe the command or its outcome. Nothing moves in them. */
 const stillBeats = new Set(['command', 'result', 'problem', 'summary']);
-/** These chapters are how any change reaches its pods. A wave stands for all of them. */
+/** These passages are how any change reaches its pods. A wave stands for all of them. */
 const waveBeats = new Set([
   'controllers',
   'rollout',
@@ -70,13 +71,6 @@ const isStill = ({ beat, closeUp, arrows }: StoryStep): boolean =>
 /** Whether the step is about a write that succeeded. Other explainers tell those that fail. */
 const isTrip = ({ id }: StoryStep): boolean => id.startsWith('api-write:');
 
-const lineOf = ({ sentence, settings, atMs, number }: NumberedStep): HopLine => ({
-  sentence,
-  settings,
-  atMs,
-  step: number,
-});
-
 /** A step whose stages are folded away plays as those stages. */
 function unfold(step: NumberedStep): readonly NumberedStep[] {
   const { number, isRoutine } = step;
@@ -87,28 +81,31 @@ function unfold(step: NumberedStep): readonly NumberedStep[] {
   return [{ ...step, atMs: first.atMs }, ...stages].map((each) => ({ ...each, number, isRoutine }));
 }
 
-function hopsOfChapter(steps: readonly NumberedStep[]): Chapter {
+function hopsOfPassage(steps: readonly NumberedStep[]): Passage {
   const moving = steps.filter(({ arrows }) => arrows.length > 0);
   const [first, ...others] = moving.length > 0 ? moving : steps;
-  // A long chapter plays how it begins, how it ends, and what a setting decided.
+  // A long passage plays how it begins, how it ends, and what a setting decided.
   const ends = [first, ...others.slice(-2)];
   const played = steps.filter((step) => ends.includes(step) || step.settings !== undefined);
 
-  const hops = played.flatMap((step) => {
+  const hops = played.flatMap((step, at) => {
+    const next = played[at + 1];
+    const own = steps.slice(at === 0 ? 0 : steps.indexOf(step), next && steps.indexOf(next));
+
     const { beat, atMs, highlighted: acting, sentence } = step;
     const watches = step.arrows.filter(({ isWatch }) => isWatch === true);
     const writes = step.arrows.filter(({ isWatch }) => isWatch !== true);
-    const hop = { beat, sentence, acting, stepMs: atMs, atMs, lines: [lineOf(step)] };
+    const hop = { beat, sentence, acting, stepMs: atMs, atMs, steps: own };
     if (watches.length === 0 || writes.length === 0) return [{ ...hop, arrows: step.arrows }];
 
     // Components don't hand work to each other: each is notified, and then writes back.
-    const notified = { ...hop, arrows: watches, atMs: 0, lines: [] };
+    const notified = { ...hop, arrows: watches, atMs: 0, steps: own.slice(0, 1) };
     return [notified, { ...hop, arrows: writes }];
   });
 
-  // The chapter's silent steps have happened too by the time that it ends.
+  // The passage's silent steps have happened too by the time that it ends.
   const endMs = Math.max(...steps.map(({ atMs }) => atMs));
-  const durationMs = Math.max(minHopMs, chapterMs / hops.length);
+  const durationMs = Math.max(minHopMs, passageMs / hops.length);
   return hops.map((hop) => ({
     ...hop,
     atMs: hop === hops.at(-1) ? endMs : hop.atMs,
@@ -117,53 +114,59 @@ function hopsOfChapter(steps: readonly NumberedStep[]): Chapter {
   }));
 }
 
-/** One chapter for each run of steps with the same beat. */
-function inFull(steps: readonly NumberedStep[]): readonly Chapter[] {
-  const chapters: NumberedStep[][] = [];
+/** One passage for each run of steps with the same beat. */
+function inFull(steps: readonly NumberedStep[]): readonly Passage[] {
+  const passages: NumberedStep[][] = [];
   for (const step of steps.flatMap(unfold)) {
     if (isStill(step)) continue;
 
-    const chapter = chapters.at(-1);
-    if (chapter?.[0]?.beat === step.beat) chapter.push(step);
-    else chapters.push([step]);
+    const passage = passages.at(-1);
+    if (passage?.[0]?.beat === step.beat) passage.push(step);
+    else passages.push([step]);
   }
 
-  return chapters.map(hopsOfChapter);
+  return passages.map(hopsOfPassage);
 }
 
 /** The whole trip as one hop, in which the API server and etcd light up together. */
-function asFlash(trip: readonly NumberedStep[]): readonly Chapter[] {
+function asFlash(trip: readonly NumberedStep[]): readonly Passage[] {
   const hops = inFull(trip).flat();
   const [first] = hops;
   if (first === undefined) return [];
 
   const acting = [...new Set(hops.flatMap((hop) => hop.acting))];
-  const lines = hops.filter(({ beat }) => beat === first.beat).flatMap((hop) => hop.lines);
-  return [[{ ...first, acting, lines, ...flashTiming }]];
+  return [[{ ...first, acting, isFlash: true, ...flashTiming }]];
 }
 
-/** A wave as one hop. Of the steps that it stands for, the log gets the first, the last, and those with a setting. */
-function asWave(wave: Wave, steps: readonly NumberedStep[], stepNumber: number): Chapter {
-  const { sentence, arrows, highlighted: acting, fromMs, toMs } = wave;
-  const [first, ...others] = steps.filter((step) => !step.isRoutine && !isStill(step));
-  const kept = others.filter((step) => step === others.at(-1) || step.settings !== undefined);
-  const logged = first === undefined ? [] : [first, ...kept];
+/** The beats of the waves that are news even if no step tells them. */
+const beatsOfWaves: Partial<Record<Wave['state'], string>> = {
+  ready: 'ready',
+  failing: 'kubelet',
+  gone: 'deletion',
+};
 
-  const own = { sentence, atMs: toMs, step: steps[0]?.number ?? stepNumber };
-  // The step that reports the pods Ready or removed has said the same already.
-  const isSaid =
-    /^wave\.(ready|gone)$/.test(sentence.key) && logged.some(({ atMs }) => atMs === toMs);
-  // Otherwise that step names only some of the wave's pods.
-  const isPartOfOwn = ({ id }: StoryStep) =>
-    sentence.key === 'wave.ready' && id.startsWith('pod-ready:');
-  const lines = isSaid
-    ? logged.map(lineOf)
-    : [...logged.filter((step) => !isPartOfOwn(step)).map(lineOf), own];
+/** A wave as one hop, which stands for its steps. */
+function asWave(wave: Wave, told: readonly NumberedStep[], stepNumber: number): Passage {
+  const { state, sentence, arrows, highlighted: acting, fromMs: stepMs, toMs: atMs } = wave;
+  const steps = told.filter((step) => !isStill(step));
 
-  lines.sort((a, b) => a.atMs - b.atMs);
-  return [
-    { beat: 'pods', sentence, arrows, acting, stepMs: fromMs, atMs: toMs, lines, ...waveTiming },
-  ];
+  const beat = beatsOfWaves[state];
+  if (beat !== undefined) {
+    const number = steps.find((step) => step.beat === beat)?.number ?? stepNumber;
+    const own = {
+      ...wave,
+      id: `wave-${state}:`,
+      event: 0,
+      beat,
+      atMs: stepMs,
+      number,
+      isRoutine: false,
+    };
+    // Readiness comes before what follows from it. A step tells a failure or a removal better.
+    steps[state === 'ready' ? 'unshift' : 'push'](own);
+  }
+
+  return [{ beat: 'pods', sentence, arrows, acting, stepMs, atMs, steps, wave, ...waveTiming }];
 }
 
 /** The wave, between the other things that happened around it. */
@@ -171,9 +174,10 @@ function around(
   wave: Wave,
   steps: readonly NumberedStep[],
   stepNumber: number,
-): readonly Chapter[] {
-  const usual = steps.filter(({ beat }) => waveBeats.has(beat));
-  const others = steps.filter(({ beat }) => !waveBeats.has(beat));
+): readonly Passage[] {
+  // A quota rejects a pod only after a controller has decided to create it.
+  const usual = steps.filter(({ id, beat }) => waveBeats.has(beat) || id.startsWith('rejection:'));
+  const others = steps.filter((step) => !usual.includes(step));
   return [
     ...inFull(others.filter(({ atMs }) => atMs <= wave.toMs)),
     asWave(wave, usual, stepNumber),
@@ -181,32 +185,32 @@ function around(
   ];
 }
 
-function chaptersOfBurst(burst: Burst, detail: Detail): readonly Chapter[] {
+function passagesOfBurst(burst: Burst, detail: Detail): readonly Passage[] {
   const { steps, waves, stepNumber, isFirstCreation } = burst;
   if (isFirstCreation || (detail === 'everything' && steps.length > 0)) return inFull(steps);
 
   const trip = steps.filter(isTrip);
   const effects = steps.filter((step) => !isTrip(step));
-  const opening = detail === 'changes' ? asFlash(trip) : inFull(trip);
+  const opening = asFlash(trip);
   // Routine steps that change no pod, such as pulling an image, leave nothing to see.
   if (waves.length === 0) return [...opening, ...inFull(effects.filter((step) => !step.isRoutine))];
 
   // A step follows from a wave at once, or else leads to the next one.
   const waveOf = ({ atMs }: StoryStep) =>
     waves.find(({ toMs }) => atMs < toMs + atOnceMs) ?? waves.at(-1);
-  const chapters = waves.flatMap((wave) => {
+  const passages = waves.flatMap((wave) => {
     const own = effects.filter((step) => waveOf(step) === wave);
     return around(wave, own, stepNumber);
   });
 
-  return [...opening, ...chapters];
+  return [...opening, ...passages];
 }
 
 /**
  * Steps overlap: kubectl still writes a file's last object while its first pod is scheduled. The map
  * can't go back, so no hop shows a moment after a step that is still to be played.
  */
-function withoutOvertaking(chapters: readonly Chapter[]): readonly Chapter[] {
+function withoutOvertaking(passages: readonly Passage[]): readonly Passage[] {
   let nextMs = Infinity;
   const heldBack = (hop: Hop): Hop => {
     const atMs = hop.atMs > nextMs ? nextMs - justBeforeMs : hop.atMs;
@@ -216,20 +220,14 @@ function withoutOvertaking(chapters: readonly Chapter[]): readonly Chapter[] {
     return { ...hop, atMs, stepMs };
   };
 
-  return chapters
+  return passages
     .toReversed()
-    .map((chapter) => chapter.toReversed().map(heldBack).reverse())
+    .map((passage) => passage.toReversed().map(heldBack).reverse())
     .reverse();
 }
 
-/** A large rollout has hundreds of waves, which would flood the log. */
-const withoutWaveLine = (hop: Hop): Hop =>
-  hop.beat === 'pods'
-    ? { ...hop, lines: hop.lines.filter(({ sentence }) => sentence !== hop.sentence) }
-    : hop;
-
 /**
- * The hops of a story so far. More bursts only add hops at the end. Chapters over the limit take no
+ * The hops of a story so far. More bursts only add hops at the end. Passages over the limit take no
  * time, and nor does the rest of a row in which the user caught up at the virtual time `caughtUpMs`.
  */
 export function hopsOf(
@@ -240,16 +238,16 @@ export function hopsOf(
   const hops: Hop[] = [];
   let row = { length: 0, lastMs: -Infinity, isSkipped: false };
 
-  const chapters = bursts.flatMap((burst) => withoutOvertaking(chaptersOfBurst(burst, detail)));
-  for (const chapter of chapters) {
-    const startMs = chapter[0]?.stepMs ?? row.lastMs;
+  const passages = bursts.flatMap((burst) => withoutOvertaking(passagesOfBurst(burst, detail)));
+  for (const passage of passages) {
+    const startMs = passage[0]?.stepMs ?? row.lastMs;
     if (startMs - row.lastMs > restMs)
       row = { length: 0, lastMs: startMs, isSkipped: startMs - caughtUpMs <= restMs };
     row.lastMs = Math.max(row.lastMs, startMs);
-    if (!chapter.some(({ beat }) => beat === 'request' || beat === 'etcd')) row.length++;
+    if (!passage.some(({ beat }) => beat === 'request' || beat === 'etcd')) row.length++;
 
-    const isOverLimit = row.length > maxChaptersInARow;
-    for (const hop of isOverLimit ? chapter.map(withoutWaveLine) : chapter)
+    const isOverLimit = row.length > maxPassagesInARow;
+    for (const hop of passage)
       hops.push(isOverLimit || row.isSkipped ? { ...hop, durationMs: 0 } : hop);
   }
 

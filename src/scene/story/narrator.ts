@@ -442,7 +442,14 @@ export class Narrator {
       const quoted = this.drafts.flatMap(({ settings = [] }) => settings);
       const settings = withoutRepeats(draft.settings, quoted);
       const isRoutine = draft.isRoutine === true && settings === undefined;
-      yield { ...step, sentence, settings, firstEvent, isRoutine };
+      yield {
+        ...step,
+        sentence,
+        settings,
+        firstEvent,
+        isRoutine,
+        isAside: sentence !== step.sentence,
+      };
 
       this.drafts.push(draft);
       if (explainer !== blocked) this.countedSteps++;

@@ -8,6 +8,7 @@ import type { Sentence } from '../history/sentences.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { Subject } from '../closeups/close-up.ts';
 import type { Setting } from '../settings/setting.ts';
+import type { PodRecord } from '../history/records.ts';
 
 /**
  * An element of the picture that a step refers to: `machine:w2-k8s`, `part:m-k8s/kube-scheduler` (a
@@ -73,12 +74,19 @@ export interface NumberedStep extends StoryStep {
   readonly number: number;
   /** Whether it reads the same for most creations. */
   readonly isRoutine: boolean;
+  /** Whether it's only about the demo shop, while the user has an app. */
+  readonly isAside?: boolean;
 }
 
 /** Changes to pods that follow each other at once, from the first at `fromMs` to the last at `toMs`. */
 export interface Wave extends Pick<StoryStep, 'sentence' | 'arrows' | 'highlighted'> {
   readonly fromMs: number;
   readonly toMs: number;
+  /** The most important state that one of its pods has reached. */
+  readonly state: PodRecord['mark'] | 'gone';
+  /** Whether pods became Ready, and others were stopped for that. */
+  readonly replaces: boolean;
+  readonly isAside: boolean;
 }
 
 /** What happened without a pause. A later wave of a rollout repeats itself, and so has no steps. */

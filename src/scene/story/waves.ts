@@ -3,7 +3,6 @@
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { podRecord } from '../history/reducers/pods.ts';
-import type { PodRecord } from '../history/records.ts';
 import { effectsOf, versionsOf, type Effect } from './effects/effect.ts';
 import { lastOf, objectsOf } from './explainer.ts';
 import { atOnceMs } from './hops.ts';
@@ -34,7 +33,7 @@ const texts = defineTexts('wave', {
   },
 });
 
-type State = PodRecord['mark'] | 'gone';
+type State = Wave['state'];
 type PodChange = Effect & { readonly state: State };
 
 /** A wave is named after the first of these that one of its pods has reached. */
@@ -79,7 +78,8 @@ function toWave(changes: readonly [PodChange, ...PodChange[]], locate: Locate): 
   const reached = (state: State) => lastOfEachPod.filter((change) => change.state === state);
   const [main = first, ...others] = statesByImportance.flatMap(reached);
 
-  const sentence = locate(describe(main.state, reached), reached(main.state));
+  const plain = describe(main.state, reached);
+  const sentence = locate(plain, reached(main.state));
   const { arrows, highlighted } = toStep('wave', 'rollout', { sentence, closeUp: undefined }, [
     main,
     ...others,
@@ -93,6 +93,9 @@ function toWave(changes: readonly [PodChange, ...PodChange[]], locate: Locate): 
     highlighted: highlighted.filter((id) => !(isFailure && id.endsWith('/kubelet'))),
     fromMs: first.atMs,
     toMs: lastOf(changes).atMs,
+    state: main.state,
+    replaces: main.state === 'ready' && reached('terminating').length > 0,
+    isAside: sentence !== plain,
   };
 }
 

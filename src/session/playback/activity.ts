@@ -13,6 +13,7 @@ import { openingMs } from '../run/opening.ts';
 import type { Entry } from '../protocol.ts';
 import { findCosts, findOutages } from '#scene/timeline/costs.ts';
 import type { Interval } from '#scene/timeline/model.ts';
+import { chaptersOf } from '#scene/story/chapters.ts';
 
 /** Narrating is slow, so only the newest entries follow every frame. The others take turns. */
 const maxFollowed = 12;
@@ -213,8 +214,11 @@ export class Activity {
   }
 
   private update(entry: Entry, story: Story): void {
+    const isPlayed =
+      this.live.scene.stories.isChange(entry.root) || story.blockers?.[0] !== undefined;
     this.store({
       ...entry,
+      chapters: isPlayed ? chaptersOf(story.bursts) : [],
       steps: story.steps.map(({ sentence, settings, atMs }, index) => ({
         sentence,
         settings,

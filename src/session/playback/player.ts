@@ -14,7 +14,7 @@ import {
   type Playhead,
   type Timeline,
 } from './playhead.ts';
-import { SlowMotion, type Pace } from './slow-motion.ts';
+import { SlowMotion, type Pace, type Manner } from './slow-motion.ts';
 
 /** The cluster counts as idle after this long with only background activity. */
 const idleAfterMs = 1500;
@@ -55,7 +55,8 @@ export class Player {
   watch: GoalWatch | undefined;
   /** Undefined unless a page draws the map. */
   slowMotion: SlowMotion | undefined;
-  private motion: { readonly isSlow: boolean; readonly isDetailed: boolean } | undefined;
+  private motion: (Manner & { readonly isSlow: boolean }) | undefined;
+  private readonly seenChapters = new Set<string>();
   private head = livePlayhead;
   /** Set once a line is typed in a story: the last event before it. */
   private typedAfter: EventId | undefined;
@@ -131,7 +132,7 @@ export class Player {
     live.chosenMs = live.nowMs;
     this.lastInterestingMs = live.nowMs;
     this.jump({ to: 'live' });
-    if (this.motion !== undefined) this.slowMotion = new SlowMotion(live);
+    if (this.motion !== undefined) this.slowMotion = new SlowMotion(live, this.seenChapters);
     this.watch?.moveTo(live);
   }
 
@@ -148,9 +149,9 @@ export class Player {
   // ------------------------------------------------------------ slow motion
 
   /** See the `motion` control. */
-  drawMap(isSlow: boolean, isDetailed: boolean): void {
-    this.motion = { isSlow, isDetailed };
-    if (this.live !== undefined) this.slowMotion ??= new SlowMotion(this.live);
+  drawMap(motion: Manner & { readonly isSlow: boolean }): void {
+    this.motion = motion;
+    if (this.live !== undefined) this.slowMotion ??= new SlowMotion(this.live, this.seenChapters);
   }
 
   private get pace(): Pace {
@@ -161,7 +162,7 @@ export class Player {
 
   /** Advances the second display clock. Call after anything that moves the first one. */
   updateSlowMotion(passedMs: number): void {
-    this.slowMotion?.update(passedMs, this.pace, this.motion?.isDetailed);
+    this.slowMotion?.update(passedMs, this.pace, this.motion);
     this.move({ to: 'follow', slowedMs: this.slowMotion?.shownMs });
   }
 

@@ -66,7 +66,7 @@ describe('slow motion', () => {
     driver.command(create);
 
     const firstSeen = new Map<string, readonly string[]>();
-    driver.pass(15_000, () => {
+    driver.pass(20_000, () => {
       const beat = motionOf(driver)?.hop?.beat;
       if (beat !== undefined && !firstSeen.has(beat))
         firstSeen.set(beat, [...new Set(marksOf(driver))]);
@@ -106,7 +106,7 @@ describe('slow motion', () => {
     const driver = started(true, [create]);
     driver.control({ control: 'motion', isSlow: true, isDetailed: true });
     driver.command(shell('kubectl scale deployment web --replicas=5'));
-    driver.pass(15_000);
+    driver.pass(20_000);
 
     expect(beatsOf(driver)).toEqual([
       'request',
@@ -119,15 +119,26 @@ describe('slow motion', () => {
     expect(hopsIn(driver).find(({ beat }) => beat === 'kubelet')?.arrows).toHaveLength(2);
   });
 
-  it.each([
-    ['a typed line', undefined, ['request', 'pods']],
-    ['an Apply button', { name: 'a.yaml', text: '' }, ['request', 'etcd', 'pods']],
-  ])('plays the trip to etcd as befits %s', (_name, file, beats) => {
-    const driver = started(true, [create]);
-    const line = 'kubectl scale deployment web --replicas=5';
-    driver.command({ do: 'run', machine: 'laptop', line, ...(file && { file }) });
-    driver.pass(15_000);
-    expect(beatsOf(driver)).toEqual(beats);
+  it('leaves time to read each kind of chapter once, and then plays it quickly', () => {
+    const driver = started();
+    const spotlitMs = (command: Command) => {
+      const times = new Map<string, number>();
+      driver.command(command);
+      for (let passedMs = 0; passedMs < 20_000; passedMs += 100) {
+        driver.pass(100);
+        const { chapter, isSpotlit } = motionOf(driver)?.hop ?? {};
+        if (chapter && isSpotlit) times.set(chapter.kind, (times.get(chapter.kind) ?? 0) + 100);
+      }
+
+      return times;
+    };
+
+    const first = spotlitMs(create);
+    expect([...first.keys()]).toEqual(['request', 'etcd', 'controllers', 'scheduler', 'kubelet']);
+    expect(Math.min(...first.values())).toBeGreaterThanOrEqual(2500);
+
+    expect(spotlitMs(shell('kubectl scale deployment web --replicas=5')).size).toBe(0);
+    expect(motionOf(driver)?.chapters.map(({ kind }) => kind)).toEqual(['controllers', 'kubelet']);
   });
 
   it('plays each wave of a rollout, without the grace periods that it knows are cut short', () => {
@@ -136,7 +147,7 @@ describe('slow motion', () => {
 
     const seen = new Set<string>();
     const startMs = driver.frame.nowMs;
-    driver.pass(15_000, () => {
+    driver.pass(20_000, () => {
       const marks = marksOf(driver);
       if (motionOf(driver)?.hop !== undefined) seen.add(marks.sort().join(' '));
       if (driver.frame.nowMs - startMs < 300) expect(marks).toEqual(['ready', 'ready', 'ready']);
@@ -180,7 +191,7 @@ describe('slow motion', () => {
 
     driver.pass(5000);
     expect(trailingMs(driver.frame.playhead)).toBeUndefined();
-    expect(motionOf(driver)?.log.length).toBeGreaterThan(5);
+    expect(motionOf(driver)?.chapters).toHaveLength(5);
   });
 
   it('answers a button’s read from the present, and plays on', () => {
@@ -196,7 +207,7 @@ describe('slow motion', () => {
     expect(driver.frame.nowMs, "the present isn't the past").toBe(driver.frame.endMs);
   });
 
-  it('ends at once on Go live, and keeps every line of the log', () => {
+  it('ends at once on Go live, and keeps every chapter', () => {
     const [skipped, watched] = [started(), started()];
     for (const driver of [skipped, watched]) driver.command(create);
     playUntil(skipped, 'controllers');
@@ -206,8 +217,8 @@ describe('slow motion', () => {
       undefined,
     ]);
 
-    for (const driver of [skipped, watched]) driver.pass(15_000);
-    expect(motionOf(skipped)?.log).toEqual(motionOf(watched)?.log);
+    for (const driver of [skipped, watched]) driver.pass(20_000);
+    expect(motionOf(skipped)?.chapters).toEqual(motionOf(watched)?.chapters);
   });
 
   it.each([false, true])('resumes after a wait, unless the catch-up is final (%s)', (isFinal) => {
@@ -250,14 +261,14 @@ describe('slow motion', () => {
     expect(driver.scene.has('object:/configmaps/default/later')).toBe(true);
   });
 
-  it('only keeps the log when it is off', () => {
+  it('only lists the chapters when it is off', () => {
     const driver = started(false);
     driver.command(create);
     driver.pass(8000);
     expect(
       driver.frames.filter(({ playhead, motion }) => trailingMs(playhead) ?? motion?.hop),
     ).toEqual([]);
-    expect(motionOf(driver)?.log.length).toBeGreaterThan(5);
+    expect(motionOf(driver)?.chapters).toHaveLength(5);
   });
 
   it('resumes at the end of a skipped countdown', () => {

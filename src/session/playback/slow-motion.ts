@@ -1,42 +1,65 @@
 // A second display clock. After an input that changes something or is blocked, it holds the map back and plays
-// the input's effects hop by hop. It never touches the simulation, which keeps running.
+// the input's chapters hop by hop. It never touches the simulation, which keeps running.
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
-import {
-  atOnceMs,
-  hopsOf,
-  justBeforeMs,
-  restMs,
-  type Detail,
-  type Hop,
-} from '#scene/story/hops.ts';
+import { atOnceMs, hopsOf, justBeforeMs, restMs, type Hop } from '#scene/story/hops.ts';
 import type { Story } from '#scene/story/story.ts';
 import { isUsers, type LiveRun } from '../run/live-run.ts';
-import type { LogLine, Motion } from '../protocol.ts';
+import type { Motion } from '../protocol.ts';
+import { inChapters, type Chapter, type ToldHop } from '#scene/story/chapters.ts';
+import { formatText } from '#actions/formats.ts';
 
 /** Real milliseconds. */
 const catchUpMs = 700;
+/** The first chapter of each kind stays for this long, or longer if it has many words. */
+const minReadingMs = 2500;
+const msPerWord = 280;
+/** How far the map may be behind the cluster. */
+const maxTrailMs = 20_000;
+
+function readingMs({ sentence: { text, params } }: Chapter): number {
+  return Math.max(minReadingMs, formatText(text, params, 'en').split(' ').length * msPerWord);
+}
+
+/** The fields of the `motion` control that decide how a change is played. */
+export interface Manner {
+  readonly isDetailed?: boolean;
+  readonly isFigure?: boolean;
+}
+
+interface Playing {
+  readonly hop: ToldHop;
+  readonly number: number;
+  /** Whether its chapter is being shown for the first time. */
+  readonly isSpotlit: boolean;
+  elapsedMs: number;
+}
 
 /** The playback of one input's story. */
 class Playback {
   readonly root: EventId;
-  readonly startMs: number;
+
   /** The moment that the map shows. It never goes back. */
   shownMs: number;
-  log: readonly LogLine[] = [];
-  current: { readonly hop: Hop; readonly number: number; elapsedMs: number } | undefined;
+  chapters: readonly Chapter[] = [];
+  current: Playing | undefined;
   story: Story | undefined;
-  private readonly detail: Detail;
-  private hops: readonly Hop[] = [];
+  private hops: readonly ToldHop[] = [];
   /** How many of the hops have been played or skipped. */
   private startedCount = 0;
   private caughtUpMs = -Infinity;
+  /** The chapter that is being shown for the first time, and for how much longer it must stay. */
+  private reading: { readonly number: number; leftMs: number } | undefined;
 
-  constructor(root: TraceEvent, shownMs: number, detail: Detail) {
+  constructor(
+    root: TraceEvent,
+    shownMs: number,
+    private readonly manner: Manner,
+    private readonly seenKinds: Set<string>,
+  ) {
     this.root = root.id;
-    this.startMs = root.atMs;
+
     this.shownMs = Math.max(shownMs, root.atMs);
-    this.detail = detail;
   }
 
   get hasBegun(): boolean {
@@ -45,8 +68,13 @@ class Playback {
 
   /** Queues the hops that the story has gained. */
   read(story: Story): void {
+    const { isDetailed, isFigure } = this.manner;
+    const hops = hopsOf(story.bursts ?? [], isDetailed ? 'everything' : 'changes', this.caughtUpMs);
+
     this.story = story;
-    this.hops = hopsOf(story.bursts ?? [], this.detail, this.caughtUpMs);
+    this.hops = isFigure
+      ? hops.map((hop) => ({ ...hop, chapters: this.chapters, chapter: undefined }))
+      : inChapters(hops);
   }
 
   /** Plays for `passedMs` of real time. Between hops, the map moves toward `limitMs`. */
@@ -54,8 +82,9 @@ class Playback {
     const { current } = this;
     if (current !== undefined) {
       current.elapsedMs += passedMs;
+      if (this.reading !== undefined) this.reading.leftMs -= passedMs;
       if (current.elapsedMs >= current.hop.travelMs) this.showResult(current.hop);
-      if (current.elapsedMs < current.hop.durationMs) return;
+      if (current.elapsedMs < current.hop.durationMs || this.isStillReading) return;
     }
 
     this.startNextHop();
@@ -67,9 +96,24 @@ class Playback {
     this.show(Math.min(limitMs, this.shownMs + stepMs));
   }
 
-  /** Logs whatever is left, and stops holding the map back. */
+  /** A chapter's last hop stays until its sentence has been read. */
+  private get isStillReading(): boolean {
+    const { reading } = this;
+    if (reading === undefined || reading.leftMs <= 0) return false;
+
+    const next = this.hops.slice(this.startedCount).find(({ durationMs }) => durationMs > 0);
+    return next?.chapter?.number !== reading.number;
+  }
+
+  isTooFarBehind(nowMs: number): boolean {
+    const playedMs = Math.max(this.shownMs, this.current?.hop.stepMs ?? nowMs);
+    return !this.manner.isFigure && nowMs - playedMs > maxTrailMs;
+  }
+
+  /** Lists whatever is left, and stops holding the map back. */
   skipTo(nowMs: number): void {
-    for (const hop of this.hops.slice(this.startedCount)) this.addToLog(hop);
+    this.chapters = this.hops.slice(this.startedCount).at(-1)?.chapters ?? this.chapters;
+    this.reading = undefined;
     this.startedCount = this.hops.length;
     this.current = undefined;
     this.show(nowMs);
@@ -81,7 +125,7 @@ class Playback {
     this.skipTo(nowMs);
   }
 
-  /** Whether a chapter that began now would only be logged. */
+  /** Whether a chapter that began now would only be listed. */
   isSkipping(nowMs: number): boolean {
     const last = this.hops.at(-1);
     const skippedMs = last?.durationMs === 0 ? last.stepMs : -Infinity;
@@ -98,23 +142,37 @@ class Playback {
   private startNextHop(): void {
     this.current = undefined;
     for (const hop of this.hops.slice(this.startedCount)) {
+      const isOpening = hop.chapters.length > this.chapters.length;
       this.startedCount++;
-      this.addToLog(hop);
+      this.chapters = hop.chapters;
       if (hop.durationMs === 0) continue;
 
-      this.current = { hop, number: this.startedCount, elapsedMs: 0 };
+      if (isOpening && hop.chapter !== undefined) this.meet(hop.chapter);
+      this.current = {
+        hop,
+        number: this.startedCount,
+        isSpotlit: this.isSpotlit(hop),
+        elapsedMs: 0,
+      };
       // Its caption states a measurement, which the map mustn't contradict until an arrow has arrived.
       if (hop.beat === 'traffic') this.show(hop.atMs);
       return;
     }
+
+    this.reading = undefined;
   }
 
-  private addToLog({ lines }: Hop): void {
-    for (const { sentence, settings, step, atMs } of lines) {
-      // Concurrent steps can be a few milliseconds out of order.
-      const afterMs = Math.max(atMs - this.startMs, this.log.at(-1)?.afterMs ?? 0);
-      this.log = [...this.log, { sentence, settings, step, afterMs }];
-    }
+  private meet(chapter: Chapter): void {
+    const isFamiliar = this.seenKinds.has(chapter.kind) && !this.manner.isDetailed;
+    this.seenKinds.add(chapter.kind);
+    this.reading = isFamiliar ? undefined : { number: chapter.number, leftMs: readingMs(chapter) };
+  }
+
+  /** The light lifts for the waves that come after the sentence has been read. */
+  private isSpotlit({ chapter, wave }: ToldHop): boolean {
+    const { reading } = this;
+    if (reading === undefined || reading.number !== chapter?.number) return false;
+    return wave === undefined || reading.leftMs > 0;
   }
 
   private show(atMs: number): void {
@@ -123,7 +181,7 @@ class Playback {
 }
 
 /**
- * `playing` plays hops. `paused` freezes the current one. `off` keeps the log, but the map shows the
+ * `playing` plays hops. `paused` freezes the current one. `off` lists the chapters, but the map shows the
  * present: the user has turned slow motion off, or controls the time in some other way.
  */
 export type Pace = 'playing' | 'paused' | 'off';
@@ -135,12 +193,17 @@ export class SlowMotion {
   /** The moment that the map shows, whether it is slowed or not. */
   shownMs: number;
   private sent: Motion | undefined;
+  private manner: Manner = {};
   /** The index of the latest input that the user typed by hand. */
   private typedInput = -1;
   /** The latest root that `catchUpWithTyping` has looked at. */
   private checkedRoot: EventId = 0;
 
-  constructor(private readonly live: LiveRun) {
+  /** `seenKinds` has the kinds of chapter that this visit has met. It outlasts a run. */
+  constructor(
+    private readonly live: LiveRun,
+    private readonly seenKinds: Set<string>,
+  ) {
     this.latestRoot = live.scene.trace.last;
     this.shownMs = live.nowMs;
   }
@@ -154,13 +217,11 @@ export class SlowMotion {
     return this.playback?.current !== undefined;
   }
 
-  /**
-   * Call after the simulation has advanced, with the real time that has passed. With `isDetailed`, a
-   * change that begins now follows each component.
-   */
-  update(passedMs: number, pace: Pace, isDetailed = false): void {
+  /** Call after the simulation has advanced, with the real time that has passed. `manner` is for a change that begins now. */
+  update(passedMs: number, pace: Pace, manner = this.manner): void {
     const { scene, nowMs } = this.live;
-    this.followLatestChange(isDetailed);
+    this.manner = manner;
+    this.followLatestChange();
     this.catchUpWithTyping();
 
     const { playback } = this;
@@ -172,6 +233,7 @@ export class SlowMotion {
     }
 
     if (story !== playback.story) playback.read(story);
+    if (pace === 'playing' && playback.isTooFarBehind(nowMs)) playback.catchUp(nowMs);
     if (pace === 'playing') playback.play(passedMs, this.limitMs(playback));
     else if (pace === 'off' || playback.current === undefined) playback.skipTo(nowMs);
     this.shownMs = playback.shownMs;
@@ -206,19 +268,12 @@ export class SlowMotion {
     return untoldMs === undefined || playback.isSkipping(nowMs) ? nowMs : untoldMs - justBeforeMs;
   }
 
-  private followLatestChange(isDetailed: boolean): void {
+  private followLatestChange(): void {
     const root = this.live.latestChange(this.latestRoot);
     if (root === undefined) return;
 
-    const usualDetail = this.isFromApplyButton(root.id) ? 'trip' : 'changes';
     this.latestRoot = root.id;
-    this.playback = new Playback(root, this.shownMs, isDetailed ? 'everything' : usualDetail);
-  }
-
-  /** Only a button sends a file along with its command. */
-  private isFromApplyButton(root: EventId): boolean {
-    const command = this.live.commandOf(root);
-    return command?.do === 'run' && command.file !== undefined;
+    this.playback = new Playback(root, this.shownMs, this.manner, this.seenKinds);
   }
 
   /** What the page should show. Undefined if that hasn't changed since the last call. */
@@ -226,12 +281,12 @@ export class SlowMotion {
     const { playback, sent } = this;
     if (playback?.story === undefined) return undefined;
 
-    const { root, story, log, current } = playback;
+    const { root, story, chapters, current } = playback;
     const end = current === undefined ? story.end : undefined;
     const conclusion = end?.latest ?? end?.sentence;
     const isSame =
       sent?.root === root &&
-      sent.log === log &&
+      sent.chapters === chapters &&
       (sent.title !== undefined) === playback.hasBegun &&
       sent.hop?.number === current?.number &&
       sent.conclusion === conclusion &&
@@ -242,13 +297,15 @@ export class SlowMotion {
       root,
       title: playback.hasBegun ? story.title : undefined,
       line: story.line,
-      log,
+      chapters,
       hop: current && {
         number: current.number,
         beat: current.hop.beat,
         sentence: current.hop.sentence,
+        chapter: current.hop.chapter,
+        isSpotlit: current.isSpotlit,
         arrows: current.hop.arrows,
-        acting: current.hop.acting,
+        acting: current.hop.acting.concat(current.hop.chapter?.actor ?? []),
         travelMs: current.hop.travelMs,
       },
       remedy: story.remedy,

@@ -9,11 +9,12 @@ const everyMs = 300;
 const sources = [
   { source: '[data-subtitle] [data-sentence]', isAnswer: true },
   { source: '[data-inspector] :is(h2, [data-summary])', isAnswer: true },
+  { source: '[data-spoken="chapter"]', isAnswer: true, recurs: true },
   { source: '[data-entry] [data-outcome] > p', isAnswer: false },
   { source: '[data-health]:not([data-health="looking"])', isAnswer: false },
   // A countdown would be spoken every second.
   { source: '[data-workload-outcome]:not([data-is-counting])', isAnswer: false },
-  { source: '[data-caption] [data-spoken]', isAnswer: false, recurs: true },
+  { source: '[data-caption] [data-spoken="true"]', isAnswer: false, recurs: true },
 ];
 
 function readScreen(): readonly Shown[] {

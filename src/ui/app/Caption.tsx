@@ -115,7 +115,7 @@ function useIsFromEarlierStep(): boolean {
     ({ moments }) => moments.findLast(({ id }) => id === motion?.root)?.atMs,
   );
 
-  return (changedMs ?? Infinity) + (motion?.log.at(-1)?.afterMs ?? 0) < stepStartedMs;
+  return (motion?.chapters.at(-1)?.atMs ?? changedMs ?? Infinity) < stepStartedMs;
 }
 
 /** Beside a lesson's question or result, a sentence about something else would mislead. */
@@ -133,13 +133,24 @@ function useRecovery() {
   );
 }
 
+/** Between two chapters, the earlier one stays. */
+function PlayingSentence() {
+  const say = useSay();
+  const motion = useStory((state) => state.motion);
+  const isOnMap = useStory((state) => state.isSentenceOnMap);
+  const told = motion?.hop?.chapter ?? motion?.chapters.at(-1);
+  if (told === undefined || isOnMap) return null;
+
+  return <CaptionSentence text={say(told.sentence)} isChapter />;
+}
+
 function Words({ hasHint }: { readonly hasHint: boolean }) {
   const say = useSay();
   const motion = useStory((state) => state.motion);
   const wait = useNextWait();
   const picture = useApps((state) => state.picture);
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
-  const latest = motion?.log.at(-1);
+  const latest = motion?.chapters.at(-1);
   const isFromEarlierStep = useIsFromEarlierStep();
   const recovery = useRecovery();
   const { can, scene } = usePage();
@@ -147,24 +158,25 @@ function Words({ hasHint }: { readonly hasHint: boolean }) {
   const isSkipping = useRun((run) => run.isSkipping);
   const isTold = useIsToldByCard();
 
-  const current = motion?.hop?.sentence ?? (isReplay ? latest?.sentence : undefined);
-  if (current !== undefined) return <CaptionSentence text={say(current)} />;
+  if (isReplay && (motion?.hop ?? latest) !== undefined) return <PlayingSentence />;
   if (isTold) return null;
-  if (wait !== undefined)
+
+  // Activity has the result and what it waits for, unless this page has none or a lesson hides it.
+  const isListed = can.showActivity && !isInLesson;
+  if (wait !== undefined && !isListed)
     return (
       <p className={css.sentence} data-spoken>
         {say(describeWait(wait, scene.state))}
       </p>
     );
 
-  // Activity has the result, unless this page has none or a lesson hides it.
-  const isListed = can.showActivity && !isInLesson;
   const sentence = isListed
     ? undefined
     : (recovery?.sentence ?? motion?.conclusion ?? latest?.sentence);
   if (sentence !== undefined && !isFromEarlierStep) return <CaptionSentence text={say(sentence)} />;
 
-  const isAtRest = !isSkipping && (motion === undefined || motion.conclusion !== undefined);
+  const isAtRest =
+    !isSkipping && !wait && (motion === undefined || motion.conclusion !== undefined);
   return (
     (hasHint || isListed) &&
     isAtRest &&
@@ -178,8 +190,14 @@ function Words({ hasHint }: { readonly hasHint: boolean }) {
 }
 
 /** A long sentence is cut off after two lines, so it's also the title. */
-const CaptionSentence = ({ text }: { readonly text: string }) => (
-  <p className={css.sentence} title={text} data-spoken>
+const CaptionSentence = ({
+  text,
+  isChapter,
+}: {
+  readonly text: string;
+  readonly isChapter?: true;
+}) => (
+  <p className={css.sentence} title={text} data-spoken={isChapter ? 'chapter' : true}>
     <Marked text={text} />
   </p>
 );

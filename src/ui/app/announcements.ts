@@ -4,7 +4,7 @@
 export interface Shown {
   readonly source: string;
   readonly text: string;
-  /** The user has asked for it, so it doesn't wait for its turn. */
+  /** The user has asked for it, or for what it tells, so it doesn't wait for its turn. */
   readonly isAnswer: boolean;
   /** It comes back between other sentences, as a countdown's caption does, and isn't news then. */
   readonly recurs?: boolean;

@@ -19,6 +19,7 @@ import type { Sentence } from '#actions/text.ts';
 import type { Scene } from '../../scene.ts';
 import type { AnnotatedModel } from '../../closeups/annotated.ts';
 import { findDisagreements } from './disagreements.ts';
+import { chaptersOf } from '../chapters.ts';
 
 /** The maximum virtual time that a story may take. */
 const longestMs = 1_200_000;
@@ -231,6 +232,8 @@ function write(story: Story, startMs: number, scene: Scene): string {
     lines.push(`[${state}] ${object}`);
   if (story.end?.next !== undefined) lines.push(`[next] ${offerText(story.end.next)}`);
   if (story.remedy !== undefined) lines.push(`[remedy] ${offerText(story.remedy)}`);
+  for (const { number, kind, actor, sentence } of chaptersOf(story.bursts))
+    lines.push(`[chapter ${number}] ${kind}, ${actor}: ${say('en', sentence)}`);
   return lines.join('\n') + '\n';
 }
 

@@ -7,11 +7,12 @@ import { usePage } from '../../store/use-page.ts';
 import css from './activity.module.css';
 
 const texts = defineTexts('cost', {
-  lost: '{{service}} lost {{failed, number}} of {{sent, number}} in total, over {{time}}',
+  lost: '{{service}} lost {{failed, number}} of {{sent, number}} requests over {{time}}',
   answered: '{{service}} answered all {{sent, number, request|requests}}',
   answeredWith:
     '{{service}} answered all {{sent, number, request|requests}}, including with HTTP {{code}}',
-  later: '{{service}} answered at first. A later outage during this fault lost {{failed, number}}',
+  later:
+    '{{service}} answered at first. A later outage during this fault lost {{failed, number, request|requests}}',
   meanwhile:
     'Meanwhile: {{service}} lost {{failed, number, request|requests}} for another or unknown reason',
   demo: 'The demo shop',

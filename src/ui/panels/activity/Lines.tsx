@@ -1,4 +1,5 @@
-// The open entry's lines: its log while the cluster runs, and all of its steps while one is open.
+// The open entry's lines: its chapters while the cluster runs, and all of its steps while one is open.
+import { useEffect } from 'react';
 import type { Entry, LogLine } from '#session/protocol.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { minutesAndSeconds, span } from '../../i18n/format.ts';
@@ -12,25 +13,67 @@ import { Links } from './Links.tsx';
 import { texts } from './texts.ts';
 import { useIsWide } from '../../design/wide.ts';
 import css from './activity.module.css';
+import type { Chapter } from '#scene/story/chapters.ts';
+import { ChapterNumber } from '../../design/ChapterNumber.tsx';
 
 interface LineProps {
   readonly root: EventId;
   readonly line: LogLine;
-  readonly isCurrent?: boolean;
+  /** The chapter that begins with it. */
+  readonly chapter?: Chapter | undefined;
 }
 
-function Line({ root, line: { sentence, settings, step, afterMs }, isCurrent = false }: LineProps) {
+const timeAfter = (ms: number): string => (ms < 60_000 ? span(ms) : `+${minutesAndSeconds(ms)}`);
+
+function Line({ root, line: { sentence, settings, step, afterMs }, chapter }: LineProps) {
   const page = usePage();
   const say = useSay();
   return (
-    <li aria-current={isCurrent}>
+    <li>
       <button type="button" className={css.line} onClick={() => tell(page, root, step)}>
-        <time>{afterMs < 60_000 ? span(afterMs) : `+${minutesAndSeconds(afterMs)}`}</time>
+        <time>{timeAfter(afterMs)}</time>
         <span>
           <Marked text={say(sentence)} />
         </span>
+        {chapter && <ChapterNumber chapter={chapter} />}
       </button>
       <QuotedSettings settings={settings} className={css.setting} />
+    </li>
+  );
+}
+
+interface ChapterProps {
+  readonly entry: Entry;
+  readonly chapter: Chapter;
+  readonly isCurrent: boolean;
+}
+
+function ChapterLine({ entry, chapter, isCurrent }: ChapterProps) {
+  const page = usePage();
+  const say = useSay();
+  const point = () => page.story.pointAt(chapter);
+  const leave = () => page.story.pointAt(undefined);
+  // A line that is removed gets no event for that.
+  useEffect(() => () => page.story.pointAt(undefined), [page]);
+
+  return (
+    <li className={css.chapter} aria-current={isCurrent} data-chapter-number={chapter.number}>
+      <button
+        type="button"
+        className={css.line}
+        onClick={() => tell(page, entry.root, chapter.step)}
+        onPointerMove={point}
+        onPointerLeave={leave}
+        onFocus={point}
+        onBlur={leave}
+      >
+        <ChapterNumber chapter={chapter} />
+        <span>
+          <Marked text={say(chapter.sentence)} />
+        </span>
+        <time>{timeAfter(Math.max(0, chapter.atMs - entry.atMs))}</time>
+      </button>
+      <QuotedSettings settings={chapter.settings} className={css.setting} />
     </li>
   );
 }
@@ -44,25 +87,33 @@ interface LogProps {
 export function Log({ entry, isMoving, isGone }: LogProps) {
   const say = useSay();
   const motion = useStory((state) => (isMoving ? state.motion : undefined));
-  const isPast = useRun((run) => run.past);
-  // On a phone, the caption is right above the log, and has the line that is playing.
-  const inCaption = useIsWide() ? undefined : motion?.hop?.sentence;
-  const all = (motion?.log ?? entry.steps).filter(({ sentence }) => sentence !== inCaption);
-  const count = useRun(
-    ({ nowMs }) => all.findLastIndex(({ afterMs }) => !isPast || entry.atMs + afterMs <= nowMs) + 1,
-  );
+  const shownMs = useRun(({ past, nowMs }) => (past ? nowMs : Infinity));
+  const isWide = useIsWide();
   if (isGone) return <p className={css.end}>{say(texts.gone())}</p>;
+
+  const playing = motion?.hop?.chapter?.number;
+  // On a phone, the caption is right above the list, and has the chapter that is playing.
+  const chapters = (motion?.chapters ?? entry.chapters ?? []).filter(
+    ({ number, atMs }) => atMs <= shownMs && (isWide || number !== playing),
+  );
+  // What changed nothing has no chapters, and few steps.
+  const steps =
+    entry.chapters?.length === 0 && motion?.chapters[0] === undefined ? entry.steps : [];
 
   return (
     <ol className={css.lines} data-log={entry.root}>
-      {all.slice(0, count).map((line, index) => (
-        <Line
-          key={index}
-          root={entry.root}
-          line={line}
-          isCurrent={line.sentence === motion?.hop?.sentence}
+      {chapters.map((chapter) => (
+        <ChapterLine
+          key={chapter.number}
+          {...{ entry, chapter }}
+          isCurrent={chapter.number === playing}
         />
       ))}
+      {steps
+        .filter(({ afterMs }) => entry.atMs + afterMs <= shownMs)
+        .map((line) => (
+          <Line key={line.step} root={entry.root} line={line} />
+        ))}
     </ol>
   );
 }
@@ -82,7 +133,15 @@ export function Steps({ entry }: { readonly entry: Entry }) {
   );
   // The story of one workload in a file has other steps than the file's.
   const later = partOf === undefined ? entry.steps.slice(steps.length) : [];
-  const lineOf = (line: LogLine) => <Line key={line.step} root={root} line={line} />;
+  const chapters = partOf === undefined ? entry.chapters : undefined;
+  const lineOf = (line: LogLine) => (
+    <Line
+      key={line.step}
+      root={root}
+      line={line}
+      chapter={chapters?.find(({ step }) => step === line.step)}
+    />
+  );
 
   return (
     <ol className={css.lines}>

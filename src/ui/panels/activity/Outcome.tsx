@@ -1,4 +1,4 @@
-// What the open entry keeps in view above its log: where things stand, its cost, and what to do next.
+// What the open entry keeps in view above its chapters: where things stand, its cost, and what to do next.
 import type { Entry } from '#session/protocol.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
@@ -36,6 +36,7 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
   );
   const { workloads = [] } = told ?? {};
   const sentence = told?.sentence ?? placeholderOf(entry, awaitsPlay);
+  const awaitsChapters = isAheadOfMap && entry.line !== '' && !entry.isFault;
   const isFinal = entry.end !== undefined && !isAheadOfMap && !isPast;
 
   return (
@@ -48,9 +49,11 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
           data-is-fault={entry.isFault}
         >
           {workloads.length > 0 && <WorkloadOutcomes rows={workloads} />}
-          <p>
-            <Marked text={say(sentence)} />
-          </p>
+          {!awaitsChapters && (
+            <p>
+              <Marked text={say(sentence)} />
+            </p>
+          )}
         </div>
       )}
       {!isPast && (

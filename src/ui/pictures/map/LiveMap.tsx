@@ -29,6 +29,8 @@ import { useLayoutFor } from './layout/use-fit.ts';
 import { asPlainFlow } from '../plain-flow.ts';
 import { uiLabels } from '../../labels/ui.ts';
 import css from './map.module.css';
+import { isSpotlit } from '../../store/activity/story-store.ts';
+import { Chapters } from './motion/Chapters.tsx';
 
 type ConnectionType = FlowEdge<
   { readonly edge: Edge; readonly server: Tile | undefined },
@@ -201,6 +203,8 @@ export function MapView(props: MapViewProps) {
   );
   const isPast = useRun((run) => run.past);
   const hasStory = useStory((state) => state.openStory !== undefined);
+  const hasSpotlight = useStory(isSpotlit);
+  const isFault = useStory(({ motion, openStory }) => (openStory?.story ?? motion)?.line === '');
   const isHeld = useLesson(holdsTime);
   const isPaused = useFreezeOnPause(wrapper);
   const events = useElementEvents(quiet);
@@ -214,6 +218,7 @@ export function MapView(props: MapViewProps) {
       style={{ left, top, right, bottom }}
       data-past={isPast && !hasStory && !isHeld}
       data-paused={isPaused}
+      data-spotlight={hasSpotlight ? (isFault ? 'fault' : 'change') : undefined}
       data-steady={isSteady}
       data-needs-height={neededHeight(layout, height)}
       data-layer={content.details?.layer ?? 'status'}
@@ -244,6 +249,7 @@ export function MapView(props: MapViewProps) {
                 <ViewportPortal>
                   <Labels content={content} isQuiet={quiet} />
                   <RowWindow content={content} isQuiet={quiet} />
+                  {!quiet && <Chapters map={wrapper} />}
                   {nodes.length > 0 && <FirstPicture />}
                 </ViewportPortal>
               </ReactFlow>

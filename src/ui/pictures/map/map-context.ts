@@ -1,7 +1,7 @@
 // What every part of the map needs to know: the layout, and what is lit.
 import { createContext, use } from 'react';
 import type { ElementId } from '#scene/story/story.ts';
-import { lightOf } from '../../store/activity/story-store.ts';
+import { lightOf, shownHop, type StoryState } from '../../store/activity/story-store.ts';
 import { useStory } from '../../store/use-page.ts';
 import type { MapLayout } from './layout/plan.ts';
 
@@ -15,15 +15,27 @@ export function useLayout(): MapLayout {
   return layout;
 }
 
+const programOf = (id = '') => /^part:.*\/(.*)/.exec(id)?.[1];
+
+function lightInStory(state: StoryState, id: ElementId): 'lit' | 'dim' | undefined {
+  const hop = state.motion?.hop;
+  const own = lightOf(state.highlighted, id);
+  if (shownHop(state)?.acting.includes(id) !== true)
+    return own ?? (hop?.isSpotlit ? 'dim' : undefined);
+
+  // A chapter has one actor. The other components on its path neither light up nor fade.
+  const actor = programOf((hop ? hop.chapter : state.pointedChapter)?.actor);
+  const isOnPath = actor !== undefined && !id.startsWith('pod:') && programOf(id) !== actor;
+  return isOnPath && own !== 'lit' ? undefined : 'lit';
+}
+
 /**
- * `lit` if a story's step or slow motion's hop is about the element. `dim` if a step is about
+ * `lit` if a story's step or slow motion's hop is about the element. `dim` if the spotlight is on
  * something else, or the selection doesn't talk to it. `recordId` is what a click on it selects.
  */
 export function useElementLight(elementId: ElementId, recordId: string): 'lit' | 'dim' | undefined {
   const peers = use(PeersContext);
-  const told = useStory(({ highlighted, motion }) =>
-    motion?.hop?.acting.includes(elementId) === true ? 'lit' : lightOf(highlighted, elementId),
-  );
+  const told = useStory((state) => lightInStory(state, elementId));
 
   return told ?? (peers === undefined || peers.includes(recordId) ? undefined : 'dim');
 }

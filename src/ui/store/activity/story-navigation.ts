@@ -77,8 +77,10 @@ function openShownStep(page: Page, offset: number): void {
   const entry = moving ?? entries.findLast(({ atMs, steps }) => atMs < nowMs && steps.length > 0);
   if (entry === undefined) return;
 
-  const lines = moving === undefined ? entry.steps : motion?.log;
-  const shown = lines?.findLast(({ afterMs }) => entry.atMs + afterMs <= nowMs);
+  const shown =
+    moving === undefined
+      ? entry.steps.findLast(({ afterMs }) => entry.atMs + afterMs <= nowMs)
+      : motion?.chapters.at(-1);
   tell(page, entry.root, Math.max(1, (shown?.step ?? 0) + offset));
 }
 

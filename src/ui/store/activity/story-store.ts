@@ -3,6 +3,7 @@ import type { Motion, ShownStory } from '#session/protocol.ts';
 import type { ElementId } from '#scene/story/story.ts';
 import type { EventId } from '../types.ts';
 import { Store } from '../store.ts';
+import type { Chapter } from '#scene/story/chapters.ts';
 
 export type StoryPicture = 'map' | 'close-up';
 
@@ -24,6 +25,10 @@ export interface StoryState {
   readonly offered: { readonly root: EventId; readonly line: string } | undefined;
   /** What the latest change has done, as slow motion plays it. */
   readonly motion: Motion | undefined;
+  /** The chapter that the user points at, or has focused, in Activity. */
+  readonly pointedChapter: Chapter | undefined;
+  /** Whether the playing chapter's sentence has found a place on the map, so that the caption is silent. */
+  readonly isSentenceOnMap: boolean;
   /** Whether steps advance automatically, slowly enough to be read aloud. */
   readonly autoAdvances: boolean;
   /** Whether a button that asks for a story starts it immediately. In a lesson, the story is only offered. */
@@ -33,6 +38,13 @@ export interface StoryState {
 /** Whether a story is open, or about to be. */
 export const isStepping = ({ openStory, isComing }: StoryState): boolean =>
   openStory !== undefined || isComing;
+
+/** The playing hop, or else the chapter that is pointed at. */
+export const shownHop = ({ motion, pointedChapter }: StoryState) => motion?.hop ?? pointedChapter;
+
+/** Whether everything that the open step or a new kind of chapter isn't about fades. */
+export const isSpotlit = (state: StoryState): boolean =>
+  state.motion?.hop?.isSpotlit === true || shownStep(state) !== undefined;
 
 /** `lit` if the set contains the element, `dim` if not, and undefined if there is no set. */
 export function lightOf(
@@ -65,6 +77,8 @@ export class StoryStore extends Store<StoryState> {
       highlighted: undefined,
       offered: undefined,
       motion: undefined,
+      pointedChapter: undefined,
+      isSentenceOnMap: false,
       autoAdvances: false,
       tellsAtOnce: true,
     });
@@ -120,6 +134,14 @@ export class StoryStore extends Store<StoryState> {
 
   showMotion(motion: Motion | undefined): void {
     this.setState({ motion });
+  }
+
+  pointAt(pointedChapter: Chapter | undefined): void {
+    this.setState({ pointedChapter });
+  }
+
+  setSentenceOnMap(isSentenceOnMap: boolean): void {
+    this.setState({ isSentenceOnMap });
   }
 
   setAutoAdvances(autoAdvances: boolean): void {

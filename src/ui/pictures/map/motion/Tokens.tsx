@@ -5,7 +5,7 @@ import type { Arrow } from '#scene/story/story.ts';
 import { prefersReducedMotion } from '../../../design/media.ts';
 import { useSay } from '../../../i18n/say.ts';
 import type { SceneState } from '../../../store/picture/scene-store.ts';
-import { shownStep } from '../../../store/activity/story-store.ts';
+import { shownStep, shownHop } from '../../../store/activity/story-store.ts';
 import { usePage, useStory } from '../../../store/use-page.ts';
 import { keyframesAlong, lengthOf, partOf, pathOf, textWidth } from '../layout/geometry.ts';
 import type { Line, Point } from '../layout/geometry.ts';
@@ -78,11 +78,12 @@ export function Tokens({ scrollY }: { readonly scrollY: number }) {
   const layout = useLayout();
   const step = useStory(shownStep);
   const hop = useStory(({ motion }) => motion?.hop);
+  const shown = useStory(shownHop);
   const root = useStory(({ motion }) => motion?.root);
 
   // A watch event and the write that answers it share an edge, so a step shows only the write.
   const writes = step?.arrows.filter(({ isWatch }) => isWatch !== true) ?? [];
-  const arrows = writes.length > 0 ? writes : ((step ?? hop)?.arrows ?? []);
+  const arrows = writes.length > 0 ? writes : ((step ?? shown)?.arrows ?? []);
   const routes = arrows
     .map((arrow) => ({ arrow, lines: routeOf(layout, page.scene.state, arrow, scrollY) }))
     .filter(({ lines }) => lines.length > 0);

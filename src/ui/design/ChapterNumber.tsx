@@ -1,0 +1,9 @@
+// A chapter's number, which looks the same in Activity and on the map.
+import type { Chapter } from '#scene/story/chapters.ts';
+import css from './chapter-number.module.css';
+
+export const ChapterNumber = ({ chapter }: { readonly chapter: Chapter }) => (
+  <i className={css.number} data-stops={chapter.kind === 'stop'}>
+    {chapter.number}
+  </i>
+);
