@@ -12,6 +12,9 @@ const reasonTexts = defineTexts('reason', {
   'node-False': 'It is NotReady because its kubelet reports a problem.',
   'node-Unknown': "It's NotReady because its kubelet has stopped reporting.",
   'pod-down': "Its containers on {{node}} aren't running. The API lists it as {{status}}.",
+  'pod-down-silent': "Its containers aren't running, and {{node}} has stopped reporting.",
+  'pod-down-unconfirmed':
+    "Its containers aren't running. It stays listed, because {{node}} hasn't confirmed its deletion.",
   'pod-unconfirmed':
     "It's being deleted, but {{node}} hasn't confirmed that. It may still be running there.",
   'pod-silent':
@@ -79,6 +82,10 @@ export function reasonFor({ machines, nodes, pods, processes }: Tables, id: stri
 }
 
 function reasonForPod(pod: PodRecord, node: NodeRecord | undefined): Sentence {
+  if (pod.actual === 'down' && node?.ready === 'Unknown')
+    return reasonTexts[pod.mark === 'terminating' ? 'pod-down-unconfirmed' : 'pod-down-silent']({
+      node: pod.node,
+    });
   if (pod.actual === 'down') return reasonTexts['pod-down']({ node: pod.node, status: pod.status });
   if (node?.ready === 'Unknown')
     return (

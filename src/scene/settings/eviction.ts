@@ -61,11 +61,11 @@ export function ofWaitOnNode(
   const ofWait = ofToleration(sourceOfPod(pod.object, workload.ref), taints, isAlone);
   if (!isAlone || ofWait.length === 0) return ofWait;
 
-  // A shorter wait only shortens the outage, and doesn't help a pod that can't move.
+  // A shorter wait only shortens the outage, and doesn't help a pod that can't move, so it comes last.
   const node = shortMachine(pod.object.spec.nodeName ?? '');
   const pin = ofPinnedPod(app, workload, pod);
   const isOwnCause = pin !== undefined && !pin.field.includes('tolerations');
-  return isOwnCause ? [pin] : [ofLostReplicas(workload, node), ...ofWait];
+  return [isOwnCause ? pin : ofLostReplicas(workload, node), ...ofWait];
 }
 
 /** For a workload whose pods on `node` the Eviction API has let go. */

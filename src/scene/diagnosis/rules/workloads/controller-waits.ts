@@ -59,6 +59,7 @@ function checkUpdate(app: Application, workload: Workload): Finding | undefined 
     return {
       ...base,
       level: 'broken',
+      explainedPods: [stuck],
       sentence: texts.brokenPod({ pod: stuck.name }),
       commands: [kubectl(`delete pod ${stuck.name}`, stuck)],
     };
