@@ -326,7 +326,7 @@ describe('the kubelet', () => {
     world.machine(node).powerOn();
     expect(
       onNode(
-        'systemctl is-active kubelet; systemctl enable --now kubelet; systemctl is-active kubelet',
+        'sleep 11; systemctl is-active kubelet; systemctl enable --now kubelet; systemctl is-active kubelet',
       ),
     ).toMatch(/^inactive\nCreated symlink.*\nactive\n$/);
   });

@@ -119,11 +119,15 @@ it('one visit calls each Service that exists once, also one that speaks no HTTP'
   );
 });
 
-it('a Service that is created later is called from then on', () => {
+it('a Service that is created later is called from then on, even after it is deleted', () => {
   create(service('later'));
   laptop.pass(3);
   expect(visit('front')).toMatch(/the call to later:80 failed: .*connection refused\n500$/);
-  laptop.sh('kubectl delete service later; sleep 3');
+  laptop.sh('kubectl delete service later; sleep 35');
+  expect(traceVisit('front').calls.at(-1)).toBe('front > later:80 failed');
+
+  create(service('later', 80, { selector: { app: 'api' } }));
+  laptop.pass(35);
   expect(traceVisit('front').status).toBe('200');
 });
 
@@ -131,7 +135,12 @@ it('a failed call fails every caller above it, unless that is switched off', () 
   laptop.sh('kubectl delete pod db; sleep 35');
   expect(traceVisit('front')).toEqual({
     status: '500',
-    calls: ['front > api:80 ok', 'cart > db:6379 failed', 'front > cart:80 failed'],
+    calls: [
+      'front > api:80 ok',
+      'cart > db:6379 failed',
+      'front > cart:80 failed',
+      'front > later:80 ok',
+    ],
   });
   expect(traceVisit('lenient')).toEqual({ status: '200', calls: ['lenient > db:6379 failed'] });
 });

@@ -21,10 +21,11 @@ it.each(seeds)('the story of seed %i covers what its input caused, and nothing e
 );
 
 it('tells the same story for each spelling of a command', () => {
+  // Without --force, the shop's preStop hook would save every request.
   const [first, ...others] = [
-    'kubectl delete pods -l app=cart -n shop',
-    'kubectl -n shop get pods -o name | grep cart | xargs kubectl delete',
-    'true && kubectl delete --selector app=cart po',
+    'kubectl delete pods -l app=cart -n shop --force',
+    'kubectl -n shop get pods -o name | grep cart | xargs kubectl delete --force',
+    'true && kubectl delete --selector app=cart po --force',
   ].map((line) => {
     const bench = openShop('default', 1);
     return (

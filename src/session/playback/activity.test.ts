@@ -111,7 +111,9 @@ it.each([
 ])('after "%s", "%s" takes over the wait for %s', (fault, change, awaited, repair, ready) => {
   const perform = startShop();
   expect(perform(fault, create, change).at(-1)).toBe(`Waiting for ${awaited}`);
-  expect(perform(repair, 60)).toEqual(['Fault ended', 'Replaced', `${ready} Ready`, 'Repaired']);
+
+  const ofRepair = repair.startsWith('on') ? 'Powered on' : 'Fault ended';
+  expect(perform(repair, 60)).toEqual(['Fault ended', 'Replaced', `${ready} Ready`, ofRepair]);
 });
 
 it('lists a typed command while its request hangs', () => {

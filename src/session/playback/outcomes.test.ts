@@ -19,8 +19,9 @@ function open(run: Run = { ...shopRun(), inputs: [] }) {
 
     const diff = { added: [], updated: [], removed: [] };
     const moment = { entries: activity.all, chosen: undefined, atMs, diff, realMs: undefined };
-    const { sentence, closeUp } = new Outcomes(live.scene).take(moment) ?? {};
-    return { text: sentence && say('en', sentence), ...closeUp };
+    const { sentence, closeUp, workloads = [] } = new Outcomes(live.scene).take(moment) ?? {};
+    const rows = workloads.map(({ name, state }) => `${name}: ${say('en', state)}. `).join('');
+    return { text: sentence && rows + say('en', sentence), ...closeUp };
   };
 
   /** Performs the action, if there is one, and returns what is shown this much later. */
@@ -39,16 +40,16 @@ it("follows a lost worker through the user's app, and describes an earlier momen
 
   const lost = after(5, 'off w2-k8s');
   const lostMs = bench.live.nowMs;
-  expect(lost.text).toMatch(/^hello lost 1 of its 3 pods with w2.*hasn't noticed/);
+  expect(lost.text).toMatch(/^hello: 2 of 3 pods serving.*still lists w2 as Ready/);
   expect(lost.first).toMatchObject({
     name: 'clocks',
     pod: { name: expect.stringMatching(/^hello-/) },
   });
   expect(after(60).text).toContain('until their toleration runs out');
-  expect(after(300).text).toMatch(/replaced those pods.*hello has 3 of 3/);
+  expect(after(300).text).toMatch(/^hello: 3 of 3.*replaced those pods/);
 
-  const back = after(10, 'on w2-k8s');
-  expect(back.text).toMatch(/^w2 is back.*don't move back/);
+  const back = after(20, 'on w2-k8s');
+  expect(back.text).toMatch(/w2 is back.*don't move back/);
   expect(back.first).toMatchObject({ name: 'clocks', replacement: { isReady: true } });
   expect(shownAt(lostMs).text).toBe(lost.text);
 });
@@ -60,9 +61,9 @@ it('stops the clocks when a worker is back in time, and names its worst loss fir
     .records('machine')
     .flatMap((each) => (each.name === 'w1-k8s' ? forecastLoss(now.everyRecord(), each) : []));
   expect(worst && say('en', worst)).toBe('Without it, Service cart has no endpoints.');
-  expect(after(70, 'off w1-k8s').text).toMatch(/^The only cart pod went down with w1/);
+  expect(after(70, 'off w1-k8s').text).toMatch(/^cart: Down, and evicted in/);
 
-  const back = after(15, 'on w1-k8s');
+  const back = after(25, 'on w1-k8s');
   expect(back.text).toContain('keeps its pods');
   expect(back.first).toMatchObject({ toleration: { startedMs: undefined } });
 });

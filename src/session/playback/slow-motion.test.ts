@@ -124,11 +124,16 @@ describe('slow motion', () => {
     const spotlitMs = (command: Command) => {
       const times = new Map<string, number>();
       driver.command(command);
-      for (let passedMs = 0; passedMs < 20_000; passedMs += 100) {
-        driver.pass(100);
+
+      let lastMs = driver.frame.nowMs;
+      driver.pass(20_000, () => {
         const { chapter, isSpotlit } = motionOf(driver)?.hop ?? {};
-        if (chapter && isSpotlit) times.set(chapter.kind, (times.get(chapter.kind) ?? 0) + 100);
-      }
+        const { nowMs } = driver.frame;
+        if (chapter && isSpotlit)
+          times.set(chapter.kind, (times.get(chapter.kind) ?? 0) + nowMs - lastMs);
+        lastMs = nowMs;
+        return false;
+      });
 
       return times;
     };
@@ -169,7 +174,7 @@ describe('slow motion', () => {
   it('draws the grace period of a pod that ignores SIGTERM', () => {
     const driver = started(true, [shell('kubectl run deaf --image=busybox -- sleep 9999')]);
     driver.command(shell('kubectl delete pod deaf --wait=false'));
-    driver.pass(4000);
+    driver.pass(10_000);
 
     const frame = driver.frames.find(({ diff }) =>
       diff.added.some(({ table }) => table === 'wait'),
