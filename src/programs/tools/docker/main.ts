@@ -189,6 +189,8 @@ function* push(host: Host, text = ''): Task<void> {
   const name = parseName(text);
   const image = localImage(host, name);
   const repository = `${name.registry}/${name.repository}`;
+  if (name.tag === 'latest' && !text.endsWith(':latest'))
+    host.output.write('Using default tag: latest\n');
   host.output.write(`The push refers to repository [${repository}]\n`);
   if (image === undefined)
     throw new DockerError(
