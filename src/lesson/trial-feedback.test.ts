@@ -65,7 +65,8 @@ it('takes a told text out of the output, but only one that the script can tell',
     told: ['no-file'],
     printed: '[[seen]]',
   });
-  expect(say(body, '[[no-file]]')).toBe('Tested with kubectl. Actual output:');
+  expect(say(body, '[[no-file]]')).toBe('Tested with kubectl.');
+  expect(say(body, '[[no-file]]\nls: no')).toBe('Tested with kubectl. Actual output:');
 });
 
 it('refuses a lesson that lacks a told text in one language', () => {

@@ -98,8 +98,12 @@ export function describeTry(
   const hasEndedEarly = /^Error from server \(NotFound\)/m.test(value);
   const method = hasEndedEarly ? undefined : methods.find(([pattern]) => pattern.test(script))?.[1];
   const said = [(method ?? texts.api)()];
+  const { told, printed } = splitOutput(body, value);
   // If the script reports what is wrong, there is no need to compare outputs.
-  if (splitOutput(body, value).told.length === 0) said.push(describeExpected(body, value));
+  if (told.length === 0) said.push(describeExpected(body, value));
   if (isLate) said.push(texts.late());
-  return [...said, value === '' ? texts.sawNothing() : texts.saw()];
+
+  if (printed.trim() !== '') said.push(texts.saw());
+  else if (told.length === 0) said.push(texts.sawNothing());
+  return said;
 }
