@@ -61,14 +61,27 @@ it('doesn’t accept a file that was written after the pod was replaced', () => 
   expect(isDone(learner)).toBe(true);
 });
 
-it('notes a deleted quota, and gives no star for a wrong root cause', () => {
-  const learner = open('no-pods-at-all', 'fix', 'cause');
-  typeAndWait(
-    learner,
-    'kubectl delete quota team; kubectl rollout restart deployment web',
-    120_000,
-  );
-  expect(learner.machine.state.attempt.lostProtections).toMatchObject([{ name: 'team' }]);
+const remove = (deployment: string, field: string) =>
+  `kubectl patch deployment ${deployment} --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/${field}"}]'`;
+
+it.each([
+  ['no-pods-at-all', 'kubectl delete quota team; kubectl rollout restart deployment web'],
+  ['restarts-in-waves', remove('web', 'livenessProbe')],
+  ['running-but-silent', remove('web', 'readinessProbe')],
+  ['healthy-and-unreachable', remove('coredns -n kube-system', 'resources/limits')],
+])('doesn’t accept a removed guardrail as the fix for %s', (id, line) => {
+  const learner = open(id, 'fix');
+  learner.type(line);
+  learner.pass(180_000, () => learner.machine.state.step?.verdict !== undefined);
+
+  const unmet = learner.machine.state.step?.checks.filter(({ state }) => state !== 'green');
+  expect(unmet).toMatchObject([{ id: 'guarded' }]);
+});
+
+it('notes a deleted policy, and gives no star for a wrong root cause', () => {
+  const learner = open('all-green', 'fix', 'cause');
+  typeAndWait(learner, 'kubectl delete networkpolicy internal-only -n kube-system', 120_000);
+  expect(learner.machine.state.attempt.lostProtections).toMatchObject([{ name: 'internal-only' }]);
   expect(resultFor(learner)).toBe('alone');
 
   learner.machine.nextStep();

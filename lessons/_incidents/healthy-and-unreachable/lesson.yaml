@@ -22,6 +22,10 @@ steps:
       - {id: well, http: {target: web.default, success: ">=99", seconds: 5}, for: 30s, hold: true}
       - {id: system, pods: {namespace: kube-system, mark: failing, count: 0}, for: 30s, hold: true}
       - {id: same, kept: {kind: Deployment, name: web, fields: [metadata.uid, spec.template.spec.containers.image]}}
+      - id: guarded
+        try:
+          run: |
+            kubectl get deployment coredns -n kube-system -o jsonpath='{..limits.memory}' | grep -q '[1-9]' || { tell unguarded; exit 1; }
     hints:
       - {after: 120s, id: h1}
       - {after: 240s, id: h2}

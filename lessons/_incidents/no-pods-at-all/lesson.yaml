@@ -22,6 +22,7 @@ steps:
       - {id: well, http: {target: web.default, success: ">=99", seconds: 5}, for: 30s, hold: true}
       - {id: three, ready: {deployment: web, count: ">=3"}, hold: true}
       - {id: same, kept: {kind: Deployment, name: web, fields: [metadata.uid, spec.template.spec.containers.image]}}
+      - {id: guarded, kept: {kind: ResourceQuota, name: team, fields: [spec]}}
     hints:
       - {after: 120s, id: h1}
       - {after: 240s, id: h2}

@@ -22,6 +22,10 @@ steps:
       - {id: calm, pods: {selector: app=web, mark: ready, restarts: 0, count: ">=2"}, for: 40s, hold: true}
       - {id: own, ready: {deployment: web}, hold: true}
       - {id: same, kept: {kind: Deployment, name: web, fields: [metadata.uid, spec.template.spec.containers.image]}}
+      - id: guarded
+        try:
+          run: |
+            kubectl get deployment web -o jsonpath='{..livenessProbe}' | grep -q '[1-9]' || { tell unguarded; exit 1; }
     hints:
       - {after: 120s, id: h1}
       - {after: 240s, id: h2}

@@ -23,6 +23,10 @@ steps:
       - {id: without, pods: {selector: app=cache, count: 0}, hold: true}
       - {id: own, ready: {deployment: web}, hold: true}
       - {id: same, kept: {kind: Deployment, name: web, fields: [metadata.uid, spec.template.spec.containers.image]}}
+      - id: guarded
+        try:
+          run: |
+            kubectl get deployment web -o jsonpath='{..readinessProbe}' | grep -q '[1-9]' || { tell unguarded; exit 1; }
     hints:
       - {after: 120s, id: h1}
       - {after: 240s, id: h2}
