@@ -25,17 +25,26 @@ interface TaskProps {
 /** An instruction that takes more of the card than this would hide its own result. */
 const maxPinnedShare = 0.5;
 
-/** Pins the instruction while there's room. What the card scrolls into view stays clear of it. */
+/**
+ * Pins the instruction while there's room. If the step has a blank, it pins that instead, since the
+ * tutor will say how to correct it. What the card scrolls into view stays clear of either.
+ */
 function pin(instruction: HTMLElement | null): (() => void) | undefined {
   const card = instruction?.parentElement;
   if (!instruction || !card) return undefined;
 
   const observer = new ResizeObserver(() => {
-    // A blank would scroll out of sight below it, just when the tutor says how to correct it.
-    const hasBlank = card.querySelector(':scope > [data-commands] [data-fill]') !== null;
-    const fits = !hasBlank && instruction.offsetHeight <= card.clientHeight * maxPinnedShare;
-    instruction.dataset['pinned'] = String(fits);
-    card.style.scrollPaddingTop = `${fits ? instruction.offsetHeight : 0}px`;
+    const blank = card.querySelector(':scope > [data-commands] [data-fill]');
+    const pinned = blank?.closest<HTMLElement>('[data-commands]') ?? instruction;
+    const { top, bottom } = pinned.getBoundingClientRect();
+    // The commands before the blank may scroll away.
+    const shownTop = blank?.getBoundingClientRect().top ?? top;
+    const height = bottom - shownTop;
+
+    const fits = height <= card.clientHeight * maxPinnedShare;
+    pinned.dataset['pinned'] = String(fits);
+    pinned.style.setProperty('--above', `${shownTop - top}px`);
+    card.style.scrollPaddingTop = `${fits ? height : 0}px`;
   });
 
   observer.observe(card);
