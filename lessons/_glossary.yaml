@@ -583,6 +583,7 @@
     ko: 주 컨테이너와 함께 실행되는 보조 컨테이너예요.
 - en: CrashLoopBackOff
   ko: CrashLoopBackOff
+  aliases: [keeps restarting, keeps crashing, 계속 재시작]
   means:
     en: A container keeps exiting, and the kubelet is waiting to restart it.
     ko: 컨테이너가 계속 종료돼서 재시작을 기다리는 상태예요.

@@ -18,6 +18,9 @@ steps:
     checks:
       - {id: range, object: {kind: LimitRange, namespace: default, name: defaults}}
       - {id: ready, pods: {selector: run=plain, mark: ready}}
+      - id: after
+        try:
+          run: kubectl get pod plain -o yaml | grep -q 128Mi || { tell older; exit 1; }
     solution: [{run: 'kubectl apply -f defaults.yaml && kubectl run plain --image=nginx:1.27'}, {wait: 30s}]
     wrong:
       - id: too-early

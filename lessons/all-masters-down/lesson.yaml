@@ -46,6 +46,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl scale deployment web --replicas=4}, {wait: 14s}]
   - id: crash
+    reveals: inside
     lit: [w1-k8s/kubelet, app=web]
     checks:
       - {id: again, restarted: {process: nginx}, for: 3s}

@@ -54,6 +54,7 @@ steps:
       - {id: refused, printed: logged in}
     solution: [{run: sleep 121; kubectl --kubeconfig=jane.conf get pods}, {wait: 140s}]
   - id: dates
+    excerpt: [apiserver, scheduler.conf, 9y]
     lit: [m-k8s/kube-scheduler, m-k8s/kube-apiserver]
     checks:
       - {id: year, printed: 364d}

@@ -69,6 +69,7 @@ steps:
         do: [{run: kubectl exec deploy/client -- curl -sS api}]
         when: [{printed: exit code 6}, {unmet: there}]
   - id: endpoints
+    excerpt: ['Selector:', 'TargetPort:']
     picture: service
     lit: [Service/api, Deployment/api]
     problems: false

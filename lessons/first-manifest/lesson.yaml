@@ -26,6 +26,7 @@ steps:
         do: [{run: cat pod.yaml}]
         when: [{printed: {text: 'kind: Pod', by: cat}}, {pods: {count: 0}}]
   - id: explain
+    excerpt: ['FIELD:', "  command\t", "  env\t", "  image\t", "  ports\t"]
     picture: terminal
     manifest: pod.yaml
     marks: ['containers:']

@@ -46,6 +46,7 @@ steps:
           - run: "curl -sS -H 'Host: shop' w1-k8s:30081"
         when: {printed: {text: '404 page', by: 'curl'}}
   - id: split
+    excerpt: ['Version: 1']
     picture: match
     lit: [HTTPRoute/shop]
     manifest: route.yaml

@@ -13,6 +13,7 @@ setup:
     - {wait: 1s}
 steps:
   - id: create
+    excerpt: ['repository:', ' tag:']
     picture: chart
     lit: [laptop]
     draws: workers
@@ -53,8 +54,6 @@ steps:
           run: helm get values blog
           has: '1.27'
           lacks: replicaCount
-    hints:
-      - {after: 45s, id: h1}
     solution: [{run: helm upgrade blog ./site --set image.tag=1.27}, {wait: 60s}]
   - id: rollback
     lit: [Deployment/blog-site]
@@ -63,7 +62,8 @@ steps:
       - {id: back, printed: Rollback was a success}
     hints:
       - {after: 45s, id: h1}
-    solution: [{run: helm rollback blog 2}, {wait: 60s}]
+    # The revision's number depends on how many tries the first upgrade took.
+    solution: [{run: helm rollback blog}, {wait: 60s}]
     wrong:
       - id: other-revision
         do:

@@ -43,6 +43,9 @@ steps:
         do:
           - run: docker push ann/site:1
         when: {printed: {text: '1: digest', lacks: ['2: digest']}}
+      - id: no-tag
+        do: [{run: docker push ann/site}]
+        when: {printed: {text: Using default tag, by: push}}
   - id: predict-outage
     picture: machines
     opens: [app=site]
@@ -74,7 +77,8 @@ steps:
             kubectl delete pods -l app=site > /dev/null
             kubectl rollout status deployment site > /dev/null
             kubectl exec deploy/site -- curl -s localhost > page
-            grep 'Open now' page || tell other-page
+            grep 'Open now' page && exit
+            grep -q 'Open now' /home/learner/index.html && tell other-page || tell other-file
           has: Open now
     hints:
       - {after: 2m, tries: 8, id: h1}
@@ -87,6 +91,12 @@ steps:
       - run: kubectl set image deployment site site=ann/site:3
       - {wait: 90s}
     wrong:
+      - id: registry-off
+        do: [{run: 'docker build -t ann/site:3 .'}]
+        when: [{ran: [docker build, docker push]}, {machines: {role: registry, on: false}}]
+      - id: no-tag
+        do: [{power-on: docker.io}, {wait: 20s}, {run: docker push ann/site}]
+        when: {printed: {text: Using default tag, by: push}}
       - id: not-pushed
         do:
           - {power-on: docker.io}
@@ -94,6 +104,13 @@ steps:
           - {run: 'kubectl set image deployment site site=ann/site:3'}
           - {wait: 10s}
         when: {pods: {image: 'ann/site:3', mark: failing}}
+      - id: not-edited
+        do:
+          - {power-on: docker.io}
+          - {wait: 20s}
+          - run: docker build -t ann/site:3 . && docker push ann/site:3 && kubectl set image deployment site site=ann/site:3
+          - {wait: 30s}
+        when: [{met: two}, {unmet: page, saw: other-file}]
       - id: old-copy
         do:
           - {power-on: docker.io}

@@ -18,6 +18,7 @@ steps:
       - {id: runs, printed: active (running)}
     solution: [{run: ssh w1-k8s systemctl status containerd}, {wait: 10s}]
   - id: init
+    excerpt: [To add a control-plane, --certificate-key, any number of worker, "\nkubeadm join"]
     picture: machines
     lit: [m1-k8s]
     checks:
@@ -60,6 +61,7 @@ steps:
           - run: kubectl apply -f calico.yaml
         when: {printed: '"calico.yaml" does not exist'}
   - id: worker
+    excerpt: [has joined]
     lit: [w1-k8s]
     checks:
       - {id: ready, node: {name: w1-k8s, ready: true}}
@@ -72,6 +74,7 @@ steps:
         copy: "kubeadm join...\n"
     solution: [{run: ssh w1-k8s $(ssh m1-k8s kubeadm token create --print-join-command)}, {wait: 90s}]
   - id: now-you
+    excerpt: [has joined, new etcd member]
     lit: [m*]
     checks:
       - {id: members, etcd: {healthy: 3, agreed: true}}

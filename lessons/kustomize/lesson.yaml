@@ -18,6 +18,7 @@ steps:
     marks: ['name: web']
     ask: {options: [never, spaces, labels], answer: spaces}
   - id: base
+    excerpt: ['kind: Service', 'replicas:', 'image:']
     picture: terminal
     draws: workers
     manifest: base/kustomization.yaml

@@ -43,6 +43,7 @@ steps:
     lit: [env=prod, Pod/elk]
     checks:
       - {id: three, pods: {selector: env=prod, names: [ant, cat, elk], count: 3}}
+      - {id: tests, pods: {selector: env=test, names: [bee, dog], count: 2}, hold: true, meter: false}
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl label pod elk env=prod}, {wait: 10s}]

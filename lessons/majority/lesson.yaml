@@ -24,6 +24,7 @@ steps:
     lit: [m*/etcd]
     checks:
       - {id: two, etcd: {healthy: 2, leader: true, agreed: true}, for: 2s}
+      - {id: workers, machines: {role: worker, on: false, count: 0}, hold: true, meter: false}
     hints:
       - {after: 30s, id: h1}
     solution: [{power-off: '@etcd-follower'}, {wait: 10s}]
@@ -43,6 +44,7 @@ steps:
     checks:
       - {id: lost, moment: {key: moment.quorum-lost}}
       - {id: last, machines: {role: master, count: 1}, hold: true}
+      - {id: workers, machines: {role: worker, on: false, count: 0}, hold: true, meter: false}
     hints:
       - {after: 30s, id: h1}
     solution: [{power-off: '@etcd-follower'}, {wait: 15s}]

@@ -39,6 +39,7 @@ steps:
       - {id: found, shown: nodes are available}
     solution: [{run: kubectl events --types=Warning}, {wait: 5s}]
   - id: nodes
+    excerpt: ['Taints:', 'Unschedulable:']
     picture: machines
     draws: workers
     lit: [w*, app=web]

@@ -1,7 +1,7 @@
 format: 1
 id: one-computer
 k8s: '1.36'
-minutes: 8
+minutes: 10
 needs: [expose]
 covers: [self-healing, workload, worker]
 docs: concepts/architecture/self-healing/
@@ -69,8 +69,8 @@ steps:
         when: {ran: [scale service, scale svc]}
   - id: predict-plug
     picture: machines
-    ask: {options: [all, none, some], answer: some, shown-by: now-you}
-  - id: now-you
+    ask: {options: [all, none, some], answer: some, shown-by: plug}
+  - id: plug
     picture: machines
     reveals: timeline
     lanes: [requests, web, workers]
@@ -78,13 +78,14 @@ steps:
     checks:
       - {id: dark, machines: {role: worker, on: false, count: 1}, hold: true}
       - {id: served, http: {target: web.default, success: '>=99', seconds: 10}, while: dark, for: 10s}
-      - {id: replaced, repaired: {selector: app=web, count: 2}, while: dark}
+      # The timeline needs some time after the replacement to show it.
+      - {id: replaced, repaired: {selector: app=web, count: 2}, while: dark, for: 40s}
     hints:
-      - {after: 2m, tries: 8, id: h1}
-    solution: [{power-off: w2-k8s}, {wait: 420s}]
+      - {after: 45s, id: h1}
+    solution: [{power-off: w2-k8s}, {wait: 460s}]
     also:
-      - [{power-off: w1-k8s}, {wait: 420s}]
-      - [{power-off: w3-k8s}, {wait: 420s}]
+      - [{power-off: w1-k8s}, {wait: 460s}]
+      - [{power-off: w3-k8s}, {wait: 460s}]
     wrong:
       - id: control-plane
         do: [{power-off: m-k8s}]
@@ -97,3 +98,28 @@ steps:
         when:
           - {printed: {text: [cordoned, drained, deleted], lacks: [uncordoned]}}
           - {machines: {role: worker, on: false, count: 0}}
+  - id: now-you
+    picture: machines
+    lit: [Deployment/blog, Service/blog]
+    checks:
+      - {id: spread, placed: {selector: app=blog, nodes: '>=2'}}
+      - id: answers
+        try:
+          run: |
+            kubectl delete pods -l app=blog --wait=false > /dev/null
+            sleep 15
+            from default app=visitor curl -sS -m 3 blog
+          has: It works
+    hints:
+      - {after: 2m, tries: 8, id: h1}
+    solution:
+      - run: kubectl create deployment blog --image=httpd:2.4 --replicas=2
+      - run: kubectl expose deployment blog --port=80
+      - {wait: 30s}
+    wrong:
+      - id: standalone
+        do: [{run: 'kubectl run blog --image=httpd:2.4'}]
+        when: [{pods: {names: [blog]}}, {object: {kind: Deployment, name: blog, exists: false}}]
+      - id: single
+        do: [{run: 'kubectl create deployment blog --image=httpd:2.4'}]
+        when: {object: {kind: Deployment, name: blog, replicas: 1}}

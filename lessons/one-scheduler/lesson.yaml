@@ -22,6 +22,7 @@ steps:
     checks:
       - {id: taken, moment: {key: moment.lease-acquired, params: {lease: kube-system/kube-scheduler}}}
       - {id: powered, never: {machines: {role: master, on: false}}}
+      - {id: members, etcd: {healthy: 3}, hold: true, meter: false}
     hints:
       - {after: 40s, id: h1}
     solution: [{freeze: '@scheduler-leader/kube-scheduler'}, {wait: 40s}]

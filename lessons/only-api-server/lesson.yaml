@@ -28,6 +28,8 @@ steps:
     checks:
       - {id: frozen, process: {machine: m-k8s, name: kube-apiserver, state: frozen}}
       - {id: refused, printed: Unable to connect to the server}
+      - {id: stored, process: {machine: m-k8s, name: etcd}, hold: true, meter: false}
+      - {id: unchanged, object: {kind: Deployment, name: web, replicas: 2}, hold: true, meter: false}
     hints:
       - {after: 40s, id: h1}
     solution: [{freeze: m-k8s/kube-apiserver}, {run: kubectl scale deployment web --replicas=4}, {wait: 15s}]

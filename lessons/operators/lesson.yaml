@@ -68,6 +68,7 @@ steps:
       - {id: deleted, object: {kind: Deployment, namespace: default, name: cats, exists: false}}
       - {id: back, repaired: {selector: app=cats, count: 2}}
       - {id: stays, never: {object: {kind: Website, name: cats, exists: false}}}
+      - {id: operator, ready: {deployment: operator}, hold: true, meter: false}
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl delete deployment cats}, {wait: 40s}]

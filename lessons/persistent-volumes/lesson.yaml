@@ -57,6 +57,7 @@ steps:
           "  claimRef:...uid:...\n": ''
     solution: [{run: 'kubectl patch pv disk -p ''{"spec":{"claimRef":null}}'''}, {wait: 90s}]
   - id: class
+    excerpt: ['reclaimPolicy:', 'volumeBindingMode:']
     picture: terminal
     checks:
       - {id: read, printed: rancher.io/local-path}

@@ -35,6 +35,11 @@ steps:
     checks:
       - {id: stuck, pods: {selector: app=web, image: 'nginx:1.99', status: ImagePullBackOff, count: '>=1'}}
       - {id: served, pods: {selector: app=web, mark: ready, image: 'nginx:1.28', count: 3}, for: 10s, while: stuck}
+      - id: history
+        try:
+          run: |
+            kubectl rollout undo deployment web > /dev/null 2>&1
+            kubectl get deployment web -o jsonpath='{..image}' | grep -q nginx:1.28 || { tell between; exit 1; }
     hints:
       - {after: 45s, id: h1}
     solution: [{run: 'kubectl set image deployment web nginx=nginx:1.99'}, {wait: 60s}]

@@ -32,6 +32,7 @@ steps:
     lit: [w1-k8s/kube-proxy]
     checks:
       - {id: frozen, process: {machine: w1-k8s, name: kube-proxy, state: frozen}}
+      - {id: agent, process: {machine: w1-k8s, name: kubelet}, hold: true, meter: false}
     solution: [{freeze: w1-k8s/kube-proxy}, {wait: 1s}]
     wrong:
       - id: other-node

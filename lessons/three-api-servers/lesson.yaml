@@ -31,6 +31,8 @@ steps:
     checks:
       - {id: first, process: {machine: m1-k8s, name: kube-apiserver, state: exited}, for: 6s}
       - {id: second, process: {machine: m2-k8s, name: kube-apiserver, state: exited}, for: 6s}
+      - {id: last, process: {machine: m3-k8s, name: kube-apiserver}, hold: true, meter: false}
+      - {id: members, etcd: {healthy: 3}, hold: true, meter: false}
     hints:
       - {after: 45s, id: h1}
     solution:
@@ -97,7 +99,8 @@ steps:
     hints:
       - {after: 2m, tries: 8, id: h1}
     solution:
-      - run: ssh m2-k8s mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/ && sleep 25 && ssh m3-k8s mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/
+      - run: ssh m2-k8s mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/
+      - run: sleep 25 && ssh m3-k8s mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/
       - {wait: 120s}
     wrong:
       - id: order

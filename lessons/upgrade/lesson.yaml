@@ -72,6 +72,7 @@ steps:
     marks: ['minAvailable:']
     ask: {options: [moved, gap, refused], answer: refused, shown-by: blocked}
   - id: blocked
+    excerpt: [cordoned]
     picture: machines
     holds: match
     lit: [w1-k8s, app=web]

@@ -63,6 +63,7 @@ steps:
       - {after: 30s, id: h1}
     solution: [{power-on: w2-k8s}, {wait: 120s}]
   - id: reason
+    excerpt: [unreachable]
     picture: terminal
     layer: status
     checks:

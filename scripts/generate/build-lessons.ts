@@ -13,6 +13,7 @@ import {
   readRealClusterPage,
   taskFolders,
 } from '#lesson/testing/folders.ts';
+import { readOutputs } from '#lesson/testing/output-files.ts';
 
 const tracks = readOrder();
 const course = tracks.flatMap((track) => track.lessons);
@@ -60,6 +61,9 @@ for (const language of ['en', 'ko']) {
   );
   write(`real-cluster-${language}`, readRealClusterPage(language));
 }
+
+// Only the notes load these.
+write('outputs', Object.fromEntries(course.map((id) => [id, readOutputs(id)])));
 
 // The page picks a variant before parsing, so it gets a task's files unparsed.
 write('tasks', Object.fromEntries(tasks.map(({ id }) => [id, filesOf(id)])));

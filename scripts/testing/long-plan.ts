@@ -65,6 +65,7 @@ export function planLongRun({ day, scale, lessons, tasks }: LongRun): Record<str
     ],
     tutor: [
       `npm run -s lessons -- --once ${sample(lessons)}`,
+      `npm run -s lessons -- --mistakes ${sample(lessons)}`,
       `npm run -s tutor -- --seed ${day} --percent ${Math.min(100, 10 * scale)}`,
       `npm run -s tutor -- --ticks ${sample(lessons)}`,
       'npm run -s tutor -- --slow',

@@ -2,11 +2,13 @@
 // less. See docs/writing-lessons.md.
 //   --verbose   prints what the learner's terminal shows
 //   --once      plays the solutions once, and each mistake that has a reply. Without ids, as in CI,
-//               it plays the mistakes of a sample of the lessons
+//               it plays the mistakes of a sample of the lessons. It also checks the notes' outputs
+//   --record    with --once: renews those outputs, and plays no mistakes or incidents
 //   --thorough  also plays more seeds, a slow learner and a slow page
 //   --printed   runs the commands that the text prints, and tries nothing else. Part of --thorough
 //   --slow      plays the lesson as the page does, at one frame a second, and tries nothing else
 //   --review    opens each step that a review can offer by itself, and solves it. Part of --thorough
+//   --mistakes  makes each mistake that has a reply, and finishes the lesson with "Show me"
 //   --stamp     records that the Korean text matches the English one, and plays nothing
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -14,11 +16,14 @@ import { setupLog } from '#lesson/actions.ts';
 import type { Action, Lesson } from '#lesson/lesson.ts';
 import { verifiedSeeds } from '#lesson/on-call.ts';
 import { parseLesson } from '#lesson/parse-lesson.ts';
-import { filesOf, fingerprintOf, folderOf, folders } from '#lesson/testing/folders.ts';
+import { findFailuresAfterMistakes } from '#lesson/testing/after-mistakes.ts';
+import { filesOf, fingerprintOf, folderOf, folders, readOrder } from '#lesson/testing/folders.ts';
 import type { HeadlessPage } from '#lesson/testing/headless-page.ts';
 import { findBrokenReviews, playSlowly } from '#lesson/testing/learner.ts';
+import { checkOutputs } from '#lesson/testing/output-files.ts';
 import { commandsIn, play, type Played } from '#lesson/testing/play.ts';
 import { findBrokenCommands } from '#lesson/testing/printed-commands.ts';
+import { OutputRecorder } from '#lesson/testing/record-outputs.ts';
 import { watchLit } from '#lesson/testing/unlit.ts';
 import { watchReplies } from '#lesson/testing/verify-replies.ts';
 import { readCommit, sampleLessons } from '../testing/lesson-sample.ts';
@@ -34,6 +39,8 @@ const { values, positionals } = parseArgs({
     stamp: flag,
     printed: flag,
     review: flag,
+    mistakes: flag,
+    record: flag,
   },
 });
 
@@ -97,14 +104,39 @@ function playAloud(lesson: Lesson): Played {
 
 /** CI plays the lesson's own seed with `--once`, so by default this tries a second one. */
 function seedsOf(lesson: Lesson): readonly number[] {
-  if (values.once) return [lesson.setup.seed];
-
   const isVaried = lesson.setup.actions.some((action) => action.do === 'one-of');
   const seeds = verifiedSeeds(lesson);
   return values.thorough || isVaried ? seeds : seeds.slice(1, 2);
 }
 
+/** One play checks the solutions, the highlights, the replies and the notes' outputs. */
+function* playOnce(lesson: Lesson): Iterable<string> {
+  const lit = watchLit(lesson);
+  const replies = watchReplies(lesson, !values.record && withExamples.includes(lesson.id));
+  const recorder = lesson.incident === undefined ? new OutputRecorder(lesson) : undefined;
+
+  const played = play(lesson, {
+    ...replies.hooks,
+    actionsFor: (step) => recorder?.actionsFor(step) ?? step.solution,
+    onStepStart(step, page) {
+      replies.hooks.onStepStart?.(step, page);
+      recorder?.beforeStep(step, page);
+    },
+    onStep(step, page) {
+      lit.onStep(step, page);
+      recorder?.afterStep(step, page);
+    },
+  });
+
+  yield* failuresOf(`seed ${lesson.setup.seed}`, played);
+  yield* lit.unlit;
+  yield* replies.failures;
+  if (recorder !== undefined && played.isFinished)
+    yield* checkOutputs(lesson, recorder.finish(played.page), values.record);
+}
+
 function* findFailures(lesson: Lesson): Iterable<string> {
+  if (values.mistakes) return yield* findFailuresAfterMistakes(lesson);
   if (values.printed || values.thorough) yield* findBrokenCommands(lesson);
   if (values.review || values.thorough) yield* findBrokenReviews(lesson);
   if (values.printed || values.review) return;
@@ -114,18 +146,14 @@ function* findFailures(lesson: Lesson): Iterable<string> {
   const stuckAt = values.slow || values.thorough ? playSlowly(lesson) : undefined;
   if (stuckAt !== undefined) yield `one frame a second: stuck at ${stuckAt}`;
   if (values.slow) return;
+  if (values.once) return yield* playOnce(lesson);
 
   for (const seed of seedsOf(lesson)) {
     const { onStep, unlit } = watchLit(lesson);
-    const { hooks, failures } = watchReplies(lesson, withExamples.includes(lesson.id));
-    // The probes make mistakes in the lesson's own cluster, which would get replies.
-    const options = values.once ? hooks : { probes: true };
-    yield* failuresOf(`seed ${seed}`, play(lesson, { ...options, seed, onStep }));
+    yield* failuresOf(`seed ${seed}`, play(lesson, { probes: true, seed, onStep }));
     yield* unlit;
-    yield* failures;
   }
 
-  if (values.once) return;
   if (lesson.steps.some((step) => step.also.length > 0))
     yield* failuresOf(
       'other ways',
@@ -157,8 +185,9 @@ function check(id: string): readonly string[] {
     : [...findFailures(lesson)];
 }
 
+const all = values.record ? readOrder().flatMap(({ lessons }) => lessons) : folders.keys();
 const counts = { passed: 0, failed: 0 };
-for (const id of positionals.length > 0 ? positionals : folders.keys()) {
+for (const id of positionals.length > 0 ? positionals : all) {
   if (values.stamp) {
     const korean = (filesOf(id)['ko.md'] ?? '').replace(/^based_on: .*\n/m, '');
     writeFileSync(

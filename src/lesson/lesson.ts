@@ -114,6 +114,8 @@ export interface LessonStep {
   readonly pause: boolean;
   /** False for a question or an exercise that makes no sense without the steps before it. */
   readonly isReviewable: boolean;
+  /** Texts whose lines the notes keep of a long output, besides those that the goals wait for. */
+  readonly excerpt: readonly string[];
   readonly hints: readonly Hint[];
   readonly solution: readonly Action[];
   /** What "Show me" performs instead of the solution; empty if it's the same. */
@@ -234,6 +236,8 @@ export type DemoAction =
 export interface LessonProse {
   readonly language: string;
   readonly title: string;
+  /** The everyday questions that it answers, in a beginner's words. */
+  readonly questions: readonly string[];
   /** Fingerprint of the source text that it was written from; '' for the first language. */
   readonly basedOn: string;
   readonly intro: readonly Block[];
@@ -259,6 +263,8 @@ export type Block =
   | { readonly kind: 'code'; readonly text: string };
 export type Inline =
   | { readonly kind: 'text' | 'strong' | 'emphasis' | 'code'; readonly text: string }
+  /** Words that only point at the screen. The notes leave them out. */
+  | { readonly kind: 'screen'; readonly text: string }
   /** A command that can be clicked to run, or one with gaps that the learner fills in. */
   | { readonly kind: 'run' | 'fill'; readonly line: string }
   /** A button's label, by its text key: `ui:menu.powerOff`. */

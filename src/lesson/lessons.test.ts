@@ -69,7 +69,7 @@ describe.each(lessonIds)('lesson %s', (id) => {
 
   it('names buttons that exist', () => {
     expect(JSON.stringify(lesson.prose), 'Markdown has split a command').not.toMatch(
-      /\{(run|fill|label)\}/,
+      /\{(run|fill|label|screen)\}/,
     );
 
     for (const language of ['en', 'ko'])

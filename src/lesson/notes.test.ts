@@ -1,10 +1,11 @@
 // Tests the notes of the whole course, and the search over them.
 import { describe, expect, it } from 'vitest';
 import { gap, type Inline, type Lesson, type LessonProse } from './lesson.ts';
-import { hasSeenAnswer, notesOf, type NoteBlock } from './notes.ts';
+import { notesOf, type NoteBlock } from './notes.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { CourseSearch } from './search.ts';
 import { filesOf, readGlossary, readOrder } from './testing/folders.ts';
+import { readOutputs } from './testing/output-files.ts';
 
 const glossary = readGlossary();
 const course = readOrder()
@@ -12,7 +13,9 @@ const course = readOrder()
   .map((id) => parseLesson(filesOf(id)).value as Lesson);
 
 const pagesIn = (language: string) =>
-  course.map((lesson) => notesOf(lesson, lesson.prose[language] as LessonProse));
+  course.map((lesson) =>
+    notesOf(lesson, lesson.prose[language] as LessonProse, readOutputs(lesson.id)),
+  );
 const toText = (inlines: readonly Inline[]) =>
   inlines.map((each) => ('text' in each ? each.text : '')).join('');
 
@@ -28,6 +31,7 @@ it('has whole commands, and a solution for every exercise', () => {
   expect(sectionAt('persistent-volumes', 'bind')?.blocks).toContainEqual({
     kind: 'code',
     text: 'kubectl get pvc',
+    output: expect.stringContaining('Bound') as string,
   });
   expect(sections.filter(({ id, answer }) => id === 'now-you' && answer.length < 2)).toEqual([]);
 });
@@ -40,7 +44,7 @@ it('shows files and solutions that make sense without the player', () => {
   expect(textOf(sectionAt('probes', 'busy')?.blocks).join()).not.toContain('containerPort');
   expect(textOf(sectionAt('probes', 'busy')?.blocks).join()).toContain('readinessProbe');
   expect(JSON.stringify(sectionAt('volumes', 'now-you')?.answer)).toContain('claim.yaml → posts');
-  expect(sections.filter(({ id, hasSolution }) => id === 'now-you' && !hasSolution)).toEqual([]);
+  expect(textOf(sectionAt('probes', 'free')?.blocks), 'shown a step earlier').toEqual([]);
 });
 
 it('leaves out recall steps, goals, wrong options and replies', () => {
@@ -49,26 +53,60 @@ it('leaves out recall steps, goals, wrong options and replies', () => {
   );
 });
 
-it('folds a prediction’s answer until the step that tests it is done', () => {
-  const rollout = course.find(({ id }) => id === 'rollout') as Lesson;
-  expect([2, 3].map((reached) => hasSeenAnswer(rollout, 'predict', reached))).toEqual([
-    false,
-    true,
-  ]);
-  expect(JSON.stringify(sectionAt('rollout', 'bad')?.answer)).toContain('stalled');
+it('has a recorded output for every command', () => {
+  expect(blocks.filter((block) => block.kind === 'code' && block.output === undefined)).toEqual([]);
+});
+
+it.each([
+  ['en', /\b(picture|click\w*|buttons?|tile|which of these)\b/i],
+  ['ko', /그림|버튼|타일|메뉴|누르|눌러|다음 중/],
+])('doesn’t point at the screen in %s', (language, pointing) => {
+  const paragraphs = pagesIn(language)
+    .flatMap((page) => page.sections)
+    .flatMap((section) => [...section.blocks, ...section.answer])
+    .flatMap((block) => ('inlines' in block ? toText(block.inlines) : []));
+
+  expect(paragraphs.filter((text) => pointing.test(text))).toEqual([]);
 });
 
 it.each([
   ['how long until pods are moved from a dead node', 'worker-dies'],
   ['how do I take a node out for maintenance', 'upgrade'],
+  ['how do I keep my database data when the pod dies', 'volumes'],
+  ['stop a teammate from deleting things in production', 'least-privilege'],
   ['how to back up etcd', 'snapshot'],
   ['check if I have permission', 'least-privilege'],
 ])('answers "%s" from %s', (question, id) => {
   expect(new CourseSearch(english, glossary, toText).find(question).hits[0]?.notes.id).toBe(id);
 });
 
+it('gives each lesson one result before any gets a second', () => {
+  const { hits } = new CourseSearch(english, glossary, toText).find(
+    'how can one pod talk to another pod',
+  );
+  const first = hits.slice(0, 3).map(({ notes }) => notes.id);
+  expect(first.toSorted()).toEqual(['dns', 'expose', 'pod-network']);
+});
+
+it('understands Korean verbs and particles', () => {
+  const search = new CourseSearch(pagesIn('ko'), glossary, toText);
+  const drain = search.find('노드 점검하려면 파드를 어떻게 빼요');
+  expect([drain.terms, drain.hits[0]?.notes.id]).toEqual([[], 'upgrade']);
+
+  const { terms, hits } = search.find('파드가 계속 재시작돼요');
+  expect([terms[0]?.en, hits[0]?.notes.id]).toEqual(['CrashLoopBackOff', 'debugging']);
+});
+
 describe.each(['en', 'ko'])('the search in %s', (language) => {
   const search = new CourseSearch(pagesIn(language), glossary, toText);
+
+  it('leads from each of a lesson’s three to five questions to that lesson', () => {
+    for (const { id, questions } of pagesIn(language)) {
+      expect([3, 4, 5], id).toContain(questions.length);
+      for (const question of questions)
+        expect(search.find(question).hits[0]?.notes.id, question).toBe(id);
+    }
+  });
 
   it('defines every term first, by either of its names', () => {
     const missed = glossary.flatMap((term) =>

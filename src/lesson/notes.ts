@@ -13,10 +13,25 @@ import {
   type StepProse,
 } from './lesson.ts';
 import { excerpt } from './staging.ts';
-import { escapeRegExp } from './tutor/words.ts';
+import { commandsOf, escapeRegExp } from './tutor/words.ts';
+
+export interface CommandOutput {
+  readonly command: string;
+  readonly text: string;
+}
+
+/** What a lesson's commands printed when it was tested, in order, by the step's id. */
+export type Outputs = Readonly<Record<string, readonly CommandOutput[]>>;
+
+/** The id of the section that lists a lesson's questions. */
+export const questionsId = 'questions';
 
 export type NoteBlock =
-  | Exclude<Block, { readonly kind: 'scene' }>
+  | Exclude<Block, { readonly kind: 'scene' | 'code' }>
+  /** A command, with what it printed. */
+  | { readonly kind: 'code'; readonly text: string; readonly output?: string }
+  /** The right option of a question. */
+  | { readonly kind: 'answer'; readonly inlines: readonly Inline[] }
   /** Events in their order, or commands of which the learner's fault needs one. */
   | { readonly kind: 'order' | 'choice'; readonly items: readonly (readonly Inline[])[] }
   /** Part of a file, or a diff. `name` is '' for what a command has opened in an editor. */
@@ -28,13 +43,11 @@ interface FileLine {
 }
 
 export interface NoteSection {
-  /** The step's id, `summary` or `end`. */
+  /** The step's id, or `summary`. */
   readonly id: string;
   readonly blocks: readonly NoteBlock[];
-  /** What would spoil the lesson for someone who hasn't reached this step. */
+  /** The answer or the solution, and its result. A teacher can hide these. */
   readonly answer: readonly NoteBlock[];
-  /** Whether `answer` says what to do, and not only what happens. */
-  readonly hasSolution?: boolean;
 }
 
 export interface Notes {
@@ -42,6 +55,7 @@ export interface Notes {
   readonly title: string;
   /** The glossary terms that it teaches, by their English names. */
   readonly covers: readonly string[];
+  readonly questions: readonly string[];
   /** The first one is the summary. */
   readonly sections: readonly NoteSection[];
 }
@@ -50,6 +64,9 @@ const paragraph = (inlines: readonly Inline[] | undefined): readonly Block[] =>
   inlines === undefined ? [] : [{ kind: 'paragraph', inlines }];
 
 const code = (text: string): NoteBlock => ({ kind: 'code', text: text.trim() });
+
+const commandsIn = (blocks: readonly NoteBlock[]): readonly string[] =>
+  blocks.flatMap((block) => (block.kind === 'code' ? block.text : []));
 
 const diff = (name: string, lines: readonly string[]): NoteBlock => ({
   kind: 'file',
@@ -98,7 +115,7 @@ function complete(line: string, step: LessonStep | undefined, given: readonly st
 /** A machine that is given by its role, such as `@etcd-leader`, becomes a placeholder. */
 const nameOf = (machine: string): string => machine.replace(/^@(.*)/, '<$1>');
 
-/** Gives each command a block of its own, and drops the embedded clusters. */
+/** Gives each command a block of its own, and drops what needs the player. */
 function toNoteBlocks(blocks: readonly Block[], step?: LessonStep): readonly NoteBlock[] {
   const given = blocks
     .flatMap((block) => (block.kind === 'paragraph' ? block.inlines : []))
@@ -111,8 +128,9 @@ function toNoteBlocks(blocks: readonly Block[], step?: LessonStep): readonly Not
     const parts: NoteBlock[] = [];
     let words: Inline[] | undefined;
     for (const inline of block.inlines) {
+      if (inline.kind === 'screen') continue;
       if ('line' in inline) {
-        parts.push(code(complete(inline.line, step, given)));
+        parts.push(...commandsOf(complete(inline.line, step, given)).map(code));
         words = undefined;
       } else if (words !== undefined) words.push(inline);
       else if (inline.kind !== 'text' || /\p{L}/u.test(inline.text)) {
@@ -129,11 +147,9 @@ function toNoteBlocks(blocks: readonly Block[], step?: LessonStep): readonly Not
 function describeTyping(action: DemoAction, { files }: Lesson): readonly NoteBlock[] {
   switch (action.do) {
     case 'run':
-      return [
-        code(
-          action.machine === 'laptop' ? action.line : `# ${nameOf(action.machine)}\n${action.line}`,
-        ),
-      ];
+      return commandsOf(action.line).map((line) =>
+        code(action.machine === 'laptop' ? line : `# ${nameOf(action.machine)}\n${line}`),
+      );
     case 'one-of':
       return [
         {
@@ -149,8 +165,11 @@ function describeTyping(action: DemoAction, { files }: Lesson): readonly NoteBlo
       const name = action.file.slice(1);
       return [wholeFile(name, files[action.file]), code(`kubectl apply -f ${name}`)];
     }
-    case 'write-file':
-      return [wholeFile(action.file, action.text)];
+    case 'write-file': {
+      const before = files[action.file];
+      if (before === undefined) return [wholeFile(action.file, action.text)];
+      return [diff(action.file, diffOf(before, action.text))];
+    }
     case 'edit-file': {
       const before = files[action.from] ?? '';
       const name = action.from === action.file ? action.file : `${action.from} → ${action.file}`;
@@ -193,16 +212,18 @@ function describeClick(action: DemoAction): readonly NoteBlock[] {
   return 'process' in action ? entry(action.do, `${action.process} (${machine})`) : [];
 }
 
+/** A page has no terminal to copy from, so it shows the solution instead of a demo that pastes. */
+export const showsOwnDemo = ({ demo }: LessonStep): boolean =>
+  demo.length > 0 && demo.every((action) => action.do !== 'paste');
+
 /** The step's solution, from the first command that the text doesn't have already. */
 function solutionOf(
   lesson: Lesson,
   step: LessonStep,
   text: readonly NoteBlock[],
 ): readonly NoteBlock[] {
-  const printed = text.flatMap((block) => (block.kind === 'code' ? block.text : [])).join(' && ');
-  // A page has no terminal to copy from, so it shows the script instead of such a demo.
-  const pastes = step.demo.some((action) => action.do === 'paste');
-  const solution = (pastes ? step.solution : demoOf(step)).flatMap((action) => [
+  const printed = commandsIn(text).join(' && ');
+  const solution = demoOf(showsOwnDemo(step) ? step : { ...step, demo: [] }).flatMap((action) => [
     ...describeTyping(action, lesson),
     // Any other step's text says what to click.
     ...(step.id === nowYou ? describeClick(action) : []),
@@ -222,31 +243,76 @@ function answerOf({ ask }: LessonStep, { texts }: StepProse): readonly NoteBlock
 
   const items = ask.answer.map((option) => texts[option] ?? []);
   return [
-    { kind: ask.kind === 'order' ? 'order' : 'list', items },
+    ask.kind === 'order' ? { kind: 'order', items } : { kind: 'answer', inlines: items.flat() },
     ...toNoteBlocks(paragraph(texts['why'])),
   ];
 }
 
-function sectionOf(lesson: Lesson, step: LessonStep, prose: StepProse): NoteSection {
-  const {
-    id,
-    staging: { manifest },
-  } = step;
-  const blocks = [...toNoteBlocks(prose.blocks, step)];
-  if (manifest !== undefined)
-    blocks.push({
-      kind: 'file',
-      name: manifest.file,
-      lines: markedLines(lesson.files[manifest.file] ?? '', manifest.marks),
-    });
+/** A question about an earlier lesson doesn't belong in this one's notes. */
+const stepsOf = ({ steps }: Lesson) => steps.filter(({ id }) => id !== 'recall');
 
-  const answer = [...answerOf(step, prose), ...solutionOf(lesson, step, blocks)];
+/** What the step marks in its manifest, unless an earlier step or its own solution shows that. */
+function manifestOf(lesson: Lesson, step: LessonStep, solution: readonly NoteBlock[]): NoteBlock[] {
+  if (step.staging.manifest === undefined) return [];
+
+  const { file: name, marks } = step.staging.manifest;
+  const file = lesson.files[name] ?? '';
+  const steps = stepsOf(lesson);
+  const earlier = steps
+    .slice(0, steps.indexOf(step))
+    .flatMap(({ staging: { manifest } }) =>
+      manifest?.file === name ? markedLines(file, manifest.marks) : [],
+    );
+  // A diff's line begins with its sign.
+  const edited = solution
+    .flatMap((block) => (block.kind === 'file' && block.name === name ? block.lines : []))
+    .map(({ text }) => text.slice(1));
+
+  const shown = new Set([...earlier.map(({ text }) => text), ...edited]);
+  const isNew = ({ text }: FileLine) => !shown.has(text);
+  if (marks.length === 0) return excerpt(file, []).some(isNew) ? [wholeFile(name, file)] : [];
+
+  const newMarks = marks.filter((mark) =>
+    excerpt(file, [mark]).some((line) => line.isMarked && isNew(line)),
+  );
+
+  return newMarks.length === 0 ? [] : [{ kind: 'file', name, lines: markedLines(file, newMarks) }];
+}
+
+/** Gives each command its output. One that runs twice gets its outputs in order. */
+function withOutputs(section: NoteSection, outputs: readonly CommandOutput[] = []): NoteSection {
+  const unused = [...outputs];
+  const attach = (block: NoteBlock): NoteBlock => {
+    if (block.kind !== 'code') return block;
+
+    const line = block.text.replace(/^# .*\n/, '');
+    const at = unused.findIndex(({ command }) => command === line);
+    return at < 0 ? block : { ...block, output: unused.splice(at, 1)[0]?.text ?? '' };
+  };
+
+  return { ...section, blocks: section.blocks.map(attach), answer: section.answer.map(attach) };
+}
+
+function sectionOf(lesson: Lesson, step: LessonStep, prose: StepProse): NoteSection {
+  const { id } = step;
+  const written = toNoteBlocks(prose.blocks, step);
+  const solution = solutionOf(lesson, step, written);
+  // A command that comes after an edit is shown there, and only once.
+  const later = commandsIn(solution);
+  const text = written.filter((block) => block.kind !== 'code' || !later.includes(block.text));
+
+  // As on the card, a file comes before the commands that use it.
+  const command = text.findIndex(({ kind }) => kind === 'code');
+  const manifest = manifestOf(lesson, step, solution);
+  const blocks = text.toSpliced(command < 0 ? text.length : command, 0, ...manifest);
+
+  const answer = [...answerOf(step, prose), ...solution];
   const seen = toNoteBlocks(paragraph(prose.texts['seen']));
   const isSpoiler =
     answer.length > 0 || id === nowYou || lesson.steps.some(({ ask }) => ask?.shownBy === id);
 
   return isSpoiler
-    ? { id, blocks, answer: [...answer, ...seen], hasSolution: answer.length > 0 }
+    ? { id, blocks, answer: [...answer, ...seen] }
     : { id, blocks: [...blocks, ...seen], answer };
 }
 
@@ -256,38 +322,31 @@ const plainSection = (id: string, blocks: readonly Block[]): NoteSection => ({
   answer: [],
 });
 
-export function notesOf(lesson: Lesson, prose: LessonProse): Notes {
-  const steps = lesson.steps
-    .filter(({ id }) => id !== 'recall')
-    .map((step, at) => {
-      const { blocks = [], texts = {} } = prose.steps[step.id] ?? {};
-      // The first step often continues the introduction.
-      return sectionOf(lesson, step, {
-        blocks: at === 0 ? [...prose.intro, ...blocks] : blocks,
-        texts,
-      });
-    });
+export function notesOf(lesson: Lesson, prose: LessonProse, outputs: Outputs = {}): Notes {
+  const steps = stepsOf(lesson).map((step, at) => {
+    const { blocks = [], texts = {} } = prose.steps[step.id] ?? {};
+    // The first step often continues the introduction.
+    const text = { blocks: at === 0 ? [...prose.intro, ...blocks] : blocks, texts };
+    return withOutputs(sectionOf(lesson, step, text), outputs[step.id]);
+  });
 
   return {
     id: lesson.id,
     title: prose.title,
     covers: lesson.covers,
-    sections: [
-      plainSection('summary', prose.end.blocks),
-      ...steps,
-      plainSection('end', paragraph(prose.end.texts['try'])),
-    ],
+    questions: prose.questions,
+    sections: [plainSection('summary', prose.end.blocks), ...steps],
   };
 }
 
 /** A page that has text, but no lesson to play. */
-export function notesOfPage(id: string, { title, intro, steps }: LessonProse): Notes {
+export function notesOfPage(id: string, { title, questions, intro, steps }: LessonProse): Notes {
   const sections = Object.entries(steps).map(([name, { blocks }]) => plainSection(name, blocks));
-  return { id, title, covers: [], sections: [plainSection('summary', intro), ...sections] };
-}
-
-/** Whether a learner who is at the step with the index `reached` has seen a section's answer. */
-export function hasSeenAnswer({ steps }: Lesson, sectionId: string, reached: number): boolean {
-  const shownBy = steps.find(({ id }) => id === sectionId)?.ask?.shownBy || sectionId;
-  return steps.findIndex(({ id }) => id === shownBy) < reached;
+  return {
+    id,
+    title,
+    covers: [],
+    questions,
+    sections: [plainSection('summary', intro), ...sections],
+  };
 }

@@ -92,7 +92,7 @@ export function parseProse(text: string, file: string, language: string): Parsed
   if (front.title === '')
     problems.push({ file, line: 1, message: 'the front matter needs a title' });
   return {
-    value: { language, title: front.title, basedOn: front.basedOn, intro, steps, end },
+    value: { language, ...front, intro, steps, end },
     problems,
   };
 }
@@ -105,7 +105,7 @@ function readFront(
   tree: Node,
   file: string,
   problems: Problem[],
-): { readonly title: string; readonly basedOn: string } {
+): Pick<LessonProse, 'title' | 'questions' | 'basedOn'> {
   const node = tree.children?.find((each) => each.type === 'yaml');
   let value: unknown;
   try {
@@ -119,7 +119,13 @@ function readFront(
     unknown
   >;
   const text = (key: string) => (typeof record[key] === 'string' ? record[key] : '');
-  return { title: text('title'), basedOn: text('based_on') };
+
+  const listed: readonly unknown[] = [record['questions'] ?? []].flat();
+  const questions = listed.filter((each) => typeof each === 'string');
+  if (questions.length < listed.length)
+    problems.push({ file, line: 1, message: 'a question is text: quote one that has a colon' });
+
+  return { title: text('title'), questions, basedOn: text('based_on') };
 }
 
 /**
@@ -181,19 +187,19 @@ function toInlines(nodes: readonly Node[]): readonly Inline[] {
 }
 
 /**
- * Parses inline `[kubectl get pods]{run}`, `[kubectl get ...]{fill}` and
- * `[ui:menu.powerOff]{label}`.
+ * Parses inline `[kubectl get pods]{run}`, `[kubectl get ...]{fill}`,
+ * `[ui:menu.powerOff]{label}` and `[Watch the picture.]{screen}`.
  */
 function splitRuns(text: string): readonly Inline[] {
   const inlines: Inline[] = [];
   let at = 0;
-  for (const match of text.matchAll(/\[([^\]]+)\]\{(run|fill|label)\}/g)) {
+  for (const match of text.matchAll(/\[([^\]]+)\]\{(run|fill|label|screen)\}/g)) {
     if (match.index > at) inlines.push({ kind: 'text', text: text.slice(at, match.index) });
 
     const [, inner = '', kind] = match;
-    inlines.push(
-      kind === 'run' || kind === 'fill' ? { kind, line: inner } : { kind: 'label', key: inner },
-    );
+    if (kind === 'run' || kind === 'fill') inlines.push({ kind, line: inner });
+    else if (kind === 'screen') inlines.push({ kind, text: inner });
+    else inlines.push({ kind: 'label', key: inner });
     at = match.index + match[0].length;
   }
 

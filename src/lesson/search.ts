@@ -1,7 +1,8 @@
 // Searches the notes and the glossary. It matches parts of words instead of tokens, because Korean
 // attaches particles to its nouns, and people type half of a field's name.
 import type { Inline, Term } from './lesson.ts';
-import type { NoteBlock, Notes } from './notes.ts';
+import { questionsId, type NoteBlock, type Notes } from './notes.ts';
+import { patternOf, stemsOf, synonymsOf } from './search-words.ts';
 import { escapeRegExp } from './tutor/words.ts';
 
 /** A sentence, a command or a line of a file. */
@@ -24,75 +25,49 @@ export interface Results {
 }
 
 interface Section {
-  readonly notes: Notes;
   readonly id: string;
   readonly passages: readonly Passage[];
   readonly text: string;
+}
+
+interface Page {
+  readonly notes: Notes;
   /** The lesson's title and key terms. */
   readonly topic: string;
+  /** The topic, and the questions that the lesson answers. */
+  readonly about: string;
+  readonly sections: readonly Section[];
 }
 
 /** One word of a query. The rarer it is in the course, the more it weighs. */
 interface Word {
+  /** Matches the word and its synonyms. */
   readonly pattern: RegExp;
   readonly weight: number;
+  /** 1 if the text has the word, a little less for a synonym, and otherwise 0. */
+  readonly matchIn: (text: string) => number;
 }
+
+type Scored<T> = T & { readonly score: number };
 
 const maxTerms = 3;
 const maxHits = 12;
+const maxPages = 8;
 const maxHitsPerPage = 3;
-const maxWords = 12;
+
 /** A section must match this share of the query's weight. */
-const minShare = 0.5;
+const minShare = 0.25;
+/** A term inside a question is defined only if it has this share. "Pod" rarely does. */
+const minTermShare = 0.6;
+/** A page must reach this share of the best page's score, and a section of its page's best. */
+const minScore = 0.45;
 
-/** A hit must reach this share of the best one's score. */
-const minScore = 0.55;
-/** Words in fewer sections than this weigh about the same. */
-const commonCount = 10;
-
-/** In a question, a term of the glossary says more about the subject than an equally rare word. */
-const termWeight = 1.5;
-
-const fillers = new Set(
-  'a an and are be between can did difference do does for from happens has have how i if in is it its long make me mean means my of on or out see should something stuck take that the there this to until vs was what when where which who why will with you 뭐 뭐예요 무엇 방법 어떻게 언제 왜 차이'.split(
-    ' ',
-  ),
-);
-
-/** What students say, and the words that the course has for it. Keys are stems. */
-const everydayWords = new Map<string, readonly string[]>([
-  ...['dead', 'die', 'died', 'down'].map((word) => [word, ['fail']] as const),
-  ...['move', 'moved', 'reschedul'].map((word) => [word, ['replac', 'evict']] as const),
-  ['maintenanc', ['drain']],
-  ['remov', ['delet']],
-  ...['revert', 'undo'].map((word) => [word, ['rollback', 'roll back']] as const),
-  ...['automatic', 'automaticall'].map((word) => [word, ['autoscal']] as const),
-]);
-
-/** Drops a plural, a verb's ending or a Korean particle. Short words, such as DNS, have none. */
-const stemOf = (word: string): string =>
-  word.replace(
-    /(?<=^[a-z]{4,})(ies|ing|e[ds]?|y)$|(?<=^[a-z]{2,}[a-rt-z])s$|(?<=..)(에서|으로|이란|하기|하는|하면|[은는이가을를의에와과란])$/,
-    '',
-  );
-
-function stemsOf(text: string): readonly string[] {
-  const words =
-    text
-      .normalize()
-      .toLowerCase()
-      .match(/[^\s?,"“”`]+/g) ?? [];
-  const meaningful = words.filter((word) => !fillers.has(word));
-  return (meaningful.length > 0 ? meaningful : words).slice(0, maxWords).map(stemOf);
-}
-
-/** People write "back up" and "roll out" as two words, and the course's terms have one. */
-const joinVerbs = (query: string): string =>
-  query.replace(/\b(back|roll) (up|back|out)\b/gi, '$1$2');
-
-/** A short English word has to begin a word: "ip" isn't in "script". */
-const sourceOf = (stem: string): string =>
-  (/^[a-z]{1,4}$/i.test(stem) ? '\\b' : '') + escapeRegExp(stem);
+/** Words on fewer pages than this weigh about the same. */
+const commonCount = 4;
+const synonymMatch = 0.8;
+/** What a match counts in a listed question, and in code, if it counts 1 in a sentence. */
+const questionWeight = 2;
+const codeWeight = 0.5;
 
 const namesOf = ({ en, ko, aliases = [] }: Term): readonly string[] => [
   en,
@@ -102,8 +77,23 @@ const namesOf = ({ en, ko, aliases = [] }: Term): readonly string[] => [
   ...aliases,
 ];
 
-const weightIn = (text: string, words: readonly Word[]): number =>
-  words.reduce((sum, { pattern, weight }) => sum + (pattern.test(text) ? weight : 0), 0);
+/** How much of the query a text has, from 0 to 1. */
+function shareIn(text: string, words: readonly Word[]): number {
+  let found = 0;
+  let total = 0;
+  for (const { matchIn, weight } of words) {
+    found += weight * matchIn(text);
+    total += weight;
+  }
+
+  return found / total;
+}
+
+/** Sorts by score, and drops what is far behind the best. */
+function bestOf<T>(all: readonly Scored<T>[], count: number): readonly Scored<T>[] {
+  const sorted = all.toSorted((a, b) => b.score - a.score);
+  return sorted.filter(({ score }) => score >= minScore * (sorted[0]?.score ?? 0)).slice(0, count);
+}
 
 type ToText = (inlines: readonly Inline[]) => string;
 
@@ -112,7 +102,7 @@ function passagesOf(block: NoteBlock, toText: ToText): readonly Passage[] {
   if (block.kind === 'file')
     return block.lines.map(({ text }) => ({ text: text.replace(/^[\s+-]+/, ''), isCode: true }));
 
-  return (block.kind === 'paragraph' ? [block.inlines] : block.items)
+  return ('inlines' in block ? [block.inlines] : block.items)
     .flatMap((inlines) =>
       toText(inlines)
         .trim()
@@ -121,40 +111,88 @@ function passagesOf(block: NoteBlock, toText: ToText): readonly Passage[] {
     .map((text) => ({ text, isCode: false }));
 }
 
+function toPage(notes: Notes, glossary: readonly Term[], toText: ToText): Page {
+  const terms = glossary.filter(({ en }) => notes.covers.includes(en));
+  const topic = [notes.title, notes.id, ...terms.flatMap(namesOf)].join('\n');
+
+  const sections = [
+    { id: questionsId, passages: notes.questions.map((text) => ({ text, isCode: false })) },
+    ...notes.sections.map(({ id, blocks, answer }) => ({
+      id,
+      passages: [...blocks, ...answer].flatMap((block) => passagesOf(block, toText)),
+    })),
+  ].map((each) => ({ ...each, text: each.passages.map(({ text }) => text).join('\n') }));
+
+  return { notes, topic, about: [topic, ...notes.questions].join('\n'), sections };
+}
+
+/** The sections that have enough of the query, and how much the whole page is about it. */
+function matchPage(
+  { notes, topic, about, sections }: Page,
+  words: readonly Word[],
+  phrase: RegExp,
+) {
+  const inTopic = shareIn(topic, words);
+  const matches = sections
+    .map((section) => ({ section, share: shareIn(section.text, words) }))
+    // A lesson that only matches by its topic is represented by its summary.
+    .filter(
+      ({ section, share }) => Math.max(share, section.id === 'summary' ? inTopic : 0) >= minShare,
+    )
+    .map(({ section, share }) => ({ section, share, hasPhrase: phrase.test(section.text) }));
+
+  const subject = shareIn(about, words) + (inTopic + shareIn(notes.title, words)) / 2;
+  const best = Math.max(
+    0,
+    ...matches.map(({ share, hasPhrase }) => share + (hasPhrase ? questionWeight : 0)),
+  );
+
+  return { notes, matches, subject, score: best + subject };
+}
+
+/** The best passage of each of a page's best sections. `phrase` is the query as it was typed. */
+function hitsIn(
+  { notes, matches }: ReturnType<typeof matchPage>,
+  words: readonly Word[],
+  phrase: RegExp,
+) {
+  const hits = matches.flatMap(({ section: { id, passages }, share, hasPhrase }) => {
+    const proseWeight = id === questionsId ? questionWeight : 1;
+    const scores = passages.map(
+      (each) =>
+        shareIn(each.text, words) * (each.isCode ? codeWeight : proseWeight) +
+        (hasPhrase && phrase.test(each.text) ? questionWeight : 0),
+    );
+
+    const best = Math.max(...scores);
+    const passage = passages[scores.indexOf(best)];
+    return passage === undefined ? [] : [{ notes, section: id, passage, score: best + share / 2 }];
+  });
+
+  return bestOf<Hit>(hits, maxHitsPerPage);
+}
+
 export class CourseSearch {
-  private readonly sections: readonly Section[];
+  private readonly pages: readonly Page[];
   /** Each name of each term, as its stems. */
   private readonly names: readonly { readonly term: Term; readonly name: string }[];
 
   constructor(pages: readonly Notes[], glossary: readonly Term[], toText: ToText) {
+    this.pages = pages.map((notes) => toPage(notes, glossary, toText));
     this.names = glossary.flatMap((term) =>
       namesOf(term).map((name) => ({ term, name: stemsOf(name).join(' ') })),
     );
-
-    this.sections = pages.flatMap((notes) => {
-      const terms = glossary.filter(({ en }) => notes.covers.includes(en));
-      const topic = [notes.title, notes.id, ...terms.flatMap(namesOf)].join('\n');
-
-      return notes.sections.map(({ id, blocks, answer }) => {
-        const passages = [...blocks, ...answer].flatMap((block) => passagesOf(block, toText));
-        return { notes, id, passages, topic, text: passages.map(({ text }) => text).join('\n') };
-      });
-    });
   }
 
   find(query: string): Results {
-    const stems = stemsOf(joinVerbs(query));
+    const stems = stemsOf(query);
     if (stems.length === 0) return { terms: [], hits: [], highlight: undefined };
 
     const words = this.weigh(stems);
-    // The query as it was typed counts extra, and more so at the start of a word.
-    const phrases = ['', '(?<![a-z])'].map(
-      (start) => new RegExp(start + escapeRegExp(query.trim()), 'i'),
-    );
     const sources = words.map(({ pattern }) => pattern.source).join('|');
     return {
-      terms: this.findTerms(query, stems.join(' ')),
-      hits: this.findHits(words, phrases),
+      terms: this.findTerms(query, stems.join(' '), words),
+      hits: this.findHits(words, new RegExp(`(?<![a-z])${escapeRegExp(query.trim())}`, 'i')),
       highlight: new RegExp(`((?:${sources})[a-z]*)`, 'i'),
     };
   }
@@ -164,12 +202,13 @@ export class CourseSearch {
     return this.names.filter(({ name }) => ` ${stemmed} `.includes(` ${name} `));
   }
 
-  /** The terms with that name, or else those that begin with the query, or else the longest in it. */
-  private findTerms(query: string, stemmed: string): readonly Term[] {
+  /** The terms with that name, or else those that begin with the query, or else its subject. */
+  private findTerms(query: string, stemmed: string, words: readonly Word[]): readonly Term[] {
     const candidates = [
       this.names.filter(({ name }) => name === stemmed),
       this.names.filter(({ name }) => ` ${name}`.includes(` ${stemmed}`)),
       this.namesIn(stemmed)
+        .filter(({ name }) => shareIn(name, words) >= minTermShare)
         .toSorted((a, b) => b.name.length - a.name.length)
         .slice(0, 1),
     ];
@@ -188,50 +227,49 @@ export class CourseSearch {
     const named = this.namesIn(stems.join(' '));
 
     return stems.map((stem) => {
-      const synonyms = named
+      const names = named
         .filter(({ name }) => name.split(' ').includes(stem))
         .flatMap(({ term }) => [term.en, term.ko]);
-      const others = everydayWords.get(stem) ?? [];
-      const pattern = new RegExp([...synonyms, ...others, stem].map(sourceOf).join('|'), 'i');
-      const count = this.sections.filter(({ text }) => pattern.test(text)).length;
+      const exact = patternOf([...names, stem]);
+      const synonyms = synonymsOf(stem);
+      const pattern = patternOf([...names, stem, ...synonyms]);
+      const matchIn = (text: string): number => {
+        if (!pattern.test(text)) return 0;
+        return synonyms.length === 0 || exact.test(text) ? 1 : synonymMatch;
+      };
 
-      // A word that the course never uses mustn't outweigh the others.
-      const rarity = count === 0 ? 1 : Math.sqrt(this.sections.length / (count + commonCount));
-      return { pattern, weight: rarity * (synonyms.length > 0 ? termWeight : 1) };
+      return { pattern, matchIn, weight: this.rarityOf(pattern) };
     });
   }
 
-  private findHits(words: readonly Word[], phrases: readonly RegExp[]): readonly Hit[] {
-    const total = words.reduce((sum, { weight }) => sum + weight, 0);
-    const shareOf = (text: string) => weightIn(text, words) / total;
-    const scoreOf = ({ text, isCode }: Passage) =>
-      (shareOf(text) + phrases.filter((each) => each.test(text)).length / 2) * (isCode ? 0.9 : 1);
-
-    const shares = this.sections.map(({ topic, text }) => shareOf(`${topic}\n${text}`));
-    // A long question may have no section with half of its words. It gets the closest ones.
-    const leastShare = Math.min(minShare, Math.max(minShare / 2, 0.9 * Math.max(...shares)));
-
-    const scored = this.sections.flatMap(({ notes, id, passages, text, topic }, at) => {
-      const share = shares[at] ?? 0;
-      // A lesson that only matches by its topic is represented by its summary.
-      if (share < leastShare || (id !== 'summary' && shareOf(text) === 0)) return [];
-
-      const scores = passages.map(scoreOf);
-      const best = Math.max(...scores);
-      const passage = passages[scores.indexOf(best)];
-      const score = 3 * share + shareOf(text) + best + shareOf(topic) + 0.6 * shareOf(notes.title);
-      return passage === undefined ? [] : [{ notes, section: id, passage, score }];
-    });
-
-    const least = minScore * Math.max(...scored.map(({ score }) => score));
-    const hits: Hit[] = [];
-    for (const hit of scored
-      .filter(({ score }) => score >= least)
-      .toSorted((a, b) => b.score - a.score)) {
-      if (hits.filter(({ notes }) => notes === hit.notes).length < maxHitsPerPage) hits.push(hit);
-      if (hits.length === maxHits) break;
+  /** Grows as fewer pages have the word. A page that only mentions it counts a third. */
+  private rarityOf(pattern: RegExp): number {
+    let count = 0;
+    for (const { about, sections } of this.pages) {
+      if (pattern.test(about)) count += 1;
+      else if (sections.some(({ text }) => pattern.test(text))) count += 1 / 3;
     }
 
-    return hits;
+    // A word that the course never uses mustn't outweigh the others.
+    return count === 0 ? 0.5 : Math.sqrt(this.pages.length / (count + commonCount));
+  }
+
+  /** Every lesson's best hit comes before any lesson's second, so that one can't hide the others. */
+  private findHits(words: readonly Word[], phrase: RegExp): readonly Hit[] {
+    // Scoring passages takes most of the time, so it's only done for the likeliest pages.
+    const likeliest = bestOf(
+      this.pages.map((page) => matchPage(page, words, phrase)),
+      maxHits,
+    );
+    const scored = likeliest.flatMap((page) => {
+      const [first, ...others] = hitsIn(page, words, phrase);
+      return first === undefined ? [] : [{ first, others, score: first.score + page.subject }];
+    });
+
+    const best = bestOf(scored, maxPages);
+    return [...best.map(({ first }) => first), ...best.flatMap(({ others }) => others)].slice(
+      0,
+      maxHits,
+    );
   }
 }

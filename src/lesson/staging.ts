@@ -267,7 +267,11 @@ export function findCloseUp(
       const waiting = pods.find((each) => each.table === 'pod' && each.node === '');
       // The newest pod is the one that shows the learner's change.
       const [newest] = pods.toSorted((a, b) => b.createdMs - a.createdMs);
-      const pod = (picture === 'choice' ? waiting : undefined) ?? newest;
+      // A step about one kubelet is about the pod that it runs.
+      const local = pods.find(
+        (each) => each.table === 'pod' && lit.includes(`${each.node}/kubelet`),
+      );
+      const pod = { choice: waiting, inside: local, start: undefined }[picture] ?? newest;
       return (
         pod && {
           name: picture === 'inside' ? 'life' : picture,

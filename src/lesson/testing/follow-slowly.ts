@@ -1,7 +1,8 @@
 // Follows a lesson's own text and solution at a beginner's pace. The tutor must have nothing to say.
 import type { Lesson, LessonStep } from '../lesson.ts';
-import { lineOf, movesOf, type SolutionCommand } from '../tutor/path.ts';
+import { lineOf, movesOf } from '../tutor/path.ts';
 import { settleTimeoutMs } from '../tutor/rehearsal.ts';
+import { commandsOf } from '../tutor/words.ts';
 import { inEnglish } from './in-english.ts';
 import { Learner } from './learner.ts';
 
@@ -11,15 +12,14 @@ const readingMs = 40_000;
 const opensEditor = (line: string): boolean => / (vi|edit) /.test(line);
 
 /** The commands that the step's text offers to look something up. The solution doesn't need them. */
-function lookupsOf({ prose }: Lesson, step: LessonStep, moves: readonly SolutionCommand[]) {
+export function lookupsOf({ prose }: Lesson, step: LessonStep, solution: readonly string[]) {
   const offered = (prose['en']?.steps[step.id]?.blocks ?? [])
     .flatMap((block) => (block.kind === 'paragraph' ? block.inlines : []))
     .flatMap((inline) => (inline.kind === 'run' ? inline.line : []));
   // The other commands of such a step come after the edit.
   if (offered.some(opensEditor)) return [];
 
-  const solution = moves.map(({ command }) => lineOf(command)).join(' && ');
-  return offered.filter((line) => !solution.includes(line));
+  return offered.filter((line) => !commandsOf(line).every((each) => solution.includes(each)));
 }
 
 function* followStep(learner: Learner, step: LessonStep): Iterable<string> {
@@ -33,7 +33,8 @@ function* followStep(learner: Learner, step: LessonStep): Iterable<string> {
   };
 
   const moves = movesOf(machine.lesson, step, page, page.run.seed);
-  for (const line of lookupsOf(machine.lesson, step, moves)) {
+  const solution = moves.flatMap(({ command }) => lineOf(command) ?? []);
+  for (const line of lookupsOf(machine.lesson, step, solution)) {
     learner.type(line);
     learner.pass(readingMs, isOver);
   }

@@ -8,7 +8,14 @@ import type { SceneRecord } from '#scene/history/records.ts';
 import type { Answers } from '#session/answers.ts';
 import { openCluster } from '#session/run/open-cluster.ts';
 import type { Command } from '#actions/command.ts';
-import type { Control, Frame, Trial, TrialOutcome, Watched } from '#session/protocol.ts';
+import type {
+  Control,
+  Frame,
+  TerminalOutput,
+  Trial,
+  TrialOutcome,
+  Watched,
+} from '#session/protocol.ts';
 import type { KeyMomentQuery } from '#scene/key-moment.ts';
 import type { Moment } from '#scene/history/moments.ts';
 import type { Run } from '#actions/run.ts';
@@ -38,6 +45,8 @@ export class HeadlessPage implements LessonView {
   readonly refused: string[] = [];
   /** Terminal output, newest last. */
   readonly printed: { readonly id: number; readonly text: string }[] = [];
+  /** Everything that the terminals have shown, including the commands. */
+  readonly terminal: TerminalOutput[] = [];
   private readonly table = new Map<string, SceneRecord>();
   private readonly local = new LocalSession(
     { open: openCluster, realMs: () => this.realMs, budgetMs: 1000 },
@@ -145,6 +154,7 @@ export class HeadlessPage implements LessonView {
         this.paint();
         break;
       case 'terminal':
+        this.terminal.push(message.output);
         if (message.output.kind === 'edit')
           this.editor = message.output.edit && {
             ...message.output.edit,

@@ -68,6 +68,12 @@ export class Learner {
     );
   }
 
+  /** The tutor's rehearsals take most of a step's time. An exam's question has no tutor. */
+  resumeWithoutTutor(saved: Omit<SavedStep, 'attempt'>): void {
+    this.machine.resume({ ...saved, attempt: { question: 0 } });
+    this.awaitStep();
+  }
+
   holdTrials(): void {
     this.held = [];
   }

@@ -20,7 +20,7 @@ it('replies without a rehearsal, until the mistake is fixed', () => {
 });
 
 it('offers to skip a countdown before any rehearsal has finished', () => {
-  const learner = openWithReplies('one-computer', 'now-you');
+  const learner = openWithReplies('one-computer', 'plug');
   learner.holdTrials();
   // The solution powers off another worker.
   learner.perform({ do: 'power', machine: 'w3-k8s', on: false });

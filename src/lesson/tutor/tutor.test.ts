@@ -259,7 +259,7 @@ it('names an unapplied file and a wrong field, also while the right command fail
 });
 
 it('says which plug was pulled', () => {
-  const learner = reach('one-computer', 'now-you');
+  const learner = reach('one-computer', 'plug');
   learner.send({ do: 'power', machine: 'm-k8s', on: false });
   learner.pass(5000);
   expect(learner.machine.state.advice).toMatchObject({

@@ -1,13 +1,14 @@
 // A lesson as a page: its summary and terms, and its steps, each of which opens in the player.
 import { nameOfTerm, termsTaught } from '#lesson/glossary.ts';
 import { glossaryId, nowYou, type Lesson } from '#lesson/lesson.ts';
-import { hasSeenAnswer, type Notes, type NoteSection } from '#lesson/notes.ts';
+import { questionsId, type Notes, type NoteSection } from '#lesson/notes.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { useLesson, usePage } from '../../store/use-page.ts';
 import { openDrill } from '../lesson/lesson-store.ts';
 import { NotesLink } from '../lesson/prose/NotesLink.tsx';
 import { BuildsOn } from '../lesson/steps/StepContext.tsx';
+import { Highlighted } from './Highlighted.tsx';
 import learn from './learn.module.css';
 import { NoteBlocks } from './NoteBlocks.tsx';
 import css from './notes.module.css';
@@ -20,7 +21,7 @@ export function LessonNotes({ lesson, notes }: { readonly lesson: Lesson; readon
   const say = useSay();
   const language = useCourseLanguage();
   const glossary = useLesson(({ library }) => library?.terms) ?? [];
-  const { step, isDone, verb, play } = useStanding(lesson.id);
+  const { isDone, verb, play } = useStanding(lesson.id);
   const [summary, ...sections] = notes.sections;
 
   return (
@@ -44,16 +45,9 @@ export function LessonNotes({ lesson, notes }: { readonly lesson: Lesson; readon
           {say(texts[`${verb}Lesson`]())}
         </Button>
       </div>
+      <Questions questions={notes.questions} />
       {sections.map((section) => (
-        <section key={section.id} className={css.section} tabIndex={-1} data-section={section.id}>
-          <Heading lesson={lesson} id={section.id} />
-          <NoteBlocks blocks={section.blocks} />
-          <Answer
-            lesson={lesson}
-            section={section}
-            isReached={isDone || hasSeenAnswer(lesson, section.id, step)}
-          />
-        </section>
+        <Step key={section.id} lesson={lesson} section={section} isDone={isDone} />
       ))}
       <a
         className={css.docs}
@@ -67,47 +61,56 @@ export function LessonNotes({ lesson, notes }: { readonly lesson: Lesson; readon
   );
 }
 
-function Heading({ lesson, id }: { readonly lesson: Lesson; readonly id: string }) {
+function Questions({ questions }: Pick<Notes, 'questions'>) {
+  const say = useSay();
+  const highlight = useLesson(({ notes }) => notes?.highlight);
+
+  return (
+    <section className={`${css.section} ${css.blocks}`} tabIndex={-1} data-section={questionsId}>
+      <h2>{say(texts.answers())}</h2>
+      <ul>
+        {questions.map((text) => (
+          <li key={text}>
+            <Highlighted text={text} highlight={highlight} />
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+interface StepProps {
+  readonly lesson: Lesson;
+  readonly section: NoteSection;
+  readonly isDone: boolean;
+}
+
+/** Only the last exercise's solution is folded, and only until the lesson is done. */
+function Step({ lesson, section: { id, blocks, answer }, isDone }: StepProps) {
   const page = usePage();
   const say = useSay();
-  const step = lesson.steps.find((each) => each.id === id);
-  if (step === undefined) return <h2>{say(lessonLabels.try())}</h2>;
+  const isSought = useLesson(({ notes }) => notes?.section === id);
+  const isFolded = id === nowYou && !isDone && answer.length > 0;
 
-  const number = lesson.steps.filter((each) => each.id !== 'recall').indexOf(step) + 1;
-  const title = id === nowYou ? say(lessonLabels.nowYou()) : say(texts.step({ number }));
+  const steps = lesson.steps.filter((step) => step.id === id).map((step) => ({ lesson, step }));
   return (
-    <header>
-      <h2>{title}</h2>
+    <section className={css.section} tabIndex={-1} data-section={id}>
+      {id === nowYou && <h2>{say(lessonLabels.nowYou())}</h2>}
+      <NoteBlocks blocks={isFolded ? blocks : [...blocks, ...answer]} />
+      {isFolded && (
+        <details open={isSought}>
+          <summary>{say(texts.solution())}</summary>
+          <NoteBlocks blocks={answer} />
+        </details>
+      )}
       <button
         type="button"
-        className={learn.action}
-        aria-label={`${say(texts.tryStep())}: ${title}`}
-        onClick={() => openDrill(page, { source: 'notes', steps: [{ lesson, step }], at: 0 })}
+        className={css.tryStep}
+        onClick={() => openDrill(page, { source: 'notes', steps, at: 0 })}
         data-try-step={id}
       >
         {say(texts.tryStep())}
       </button>
-    </header>
-  );
-}
-
-interface AnswerProps {
-  readonly lesson: Lesson;
-  readonly section: NoteSection;
-  readonly isReached: boolean;
-}
-
-function Answer({ lesson, section: { id, answer, hasSolution }, isReached }: AnswerProps) {
-  const say = useSay();
-  const isSought = useLesson(({ notes }) => notes?.section === id);
-  if (answer.length === 0) return null;
-
-  const isQuestion = lesson.steps.some((step) => step.id === id && step.ask !== undefined);
-  const outcome = hasSolution ? texts.solution() : texts.result();
-  return (
-    <details open={isReached || isSought} data-is-question={isQuestion}>
-      <summary>{say(isQuestion ? texts.answer() : outcome)}</summary>
-      <NoteBlocks blocks={answer} />
-    </details>
+    </section>
   );
 }

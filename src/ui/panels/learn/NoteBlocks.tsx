@@ -2,6 +2,7 @@
 import type { Inline } from '#lesson/lesson.ts';
 import type { NoteBlock } from '#lesson/notes.ts';
 import { useSay } from '../../i18n/say.ts';
+import { hasColumns } from '../../store/terminal/terminal-screen.ts';
 import { useLesson } from '../../store/use-page.ts';
 import { plainText } from '../lesson/prose/Prose.tsx';
 import { Highlighted } from './Highlighted.tsx';
@@ -10,6 +11,7 @@ import css from './notes.module.css';
 
 const tags = {
   text: 'span',
+  screen: 'span',
   strong: 'strong',
   emphasis: 'strong',
   label: 'strong',
@@ -33,6 +35,21 @@ function Words({ inlines }: { readonly inlines: readonly Inline[] }) {
   });
 }
 
+/** A table scrolls sideways, since wrapping would mix its columns. One with messages has to wrap. */
+function Output({ text }: { readonly text: string }) {
+  const isTable = hasColumns(text) && !/MESSAGE|^Events:/m.test(text);
+  return (
+    <pre
+      className={css.output}
+      tabIndex={isTable ? 0 : undefined}
+      data-output
+      data-columns={isTable}
+    >
+      <samp>{text}</samp>
+    </pre>
+  );
+}
+
 function BlockOf({ block }: { readonly block: NoteBlock }) {
   const say = useSay();
   if (block.kind === 'paragraph')
@@ -41,11 +58,21 @@ function BlockOf({ block }: { readonly block: NoteBlock }) {
         <Words inlines={block.inlines} />
       </p>
     );
+  if (block.kind === 'answer')
+    return (
+      <p className={css.answer}>
+        <span>{`${say(texts.answer())}: `}</span>
+        <Words inlines={block.inlines} />
+      </p>
+    );
   if (block.kind === 'code')
     return (
-      <pre translate="no">
-        <Text text={block.text} />
-      </pre>
+      <figure translate="no">
+        <pre className={css.command}>
+          <Text text={block.text} />
+        </pre>
+        {block.output && <Output text={block.output} />}
+      </figure>
     );
   if (block.kind === 'file')
     return (

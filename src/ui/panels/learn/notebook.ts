@@ -1,7 +1,7 @@
 // Builds the notes and their search for the page's language, when they're first needed.
 import { useEffect, useState } from 'react';
 import { realClusterId, type LessonProse } from '#lesson/lesson.ts';
-import { notesOf, notesOfPage, type Notes } from '#lesson/notes.ts';
+import { notesOf, notesOfPage, type Notes, type Outputs } from '#lesson/notes.ts';
 import { CourseSearch } from '#lesson/search.ts';
 import { lessonIds, proseOf } from '../../store/lesson/lesson-library.ts';
 import type { Page } from '../../store/page.ts';
@@ -31,14 +31,15 @@ class Notebooks {
 }
 
 async function loadNotebook(page: Page, language: Notebook['language']): Promise<Notebook> {
-  const [library, realCluster] = await Promise.all([
+  const [library, realCluster, outputs] = await Promise.all([
     page.lesson.loadLibrary(),
     realClusterPages[language](),
+    import('#lesson/generated/outputs.json').then((file): Record<string, Outputs> => file.default),
   ]);
 
   const pages = lessonIds(library)
     .flatMap((id) => library.lessons[id] ?? [])
-    .map((lesson) => notesOf(lesson, proseOf(lesson, language)))
+    .map((lesson) => notesOf(lesson, proseOf(lesson, language), outputs[lesson.id]))
     .map((notes) => (isHiddenByTeacher('solutions') ? withoutAnswers(notes) : notes))
     .concat(notesOfPage(realClusterId, realCluster.default as LessonProse));
 
