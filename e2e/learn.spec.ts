@@ -14,6 +14,8 @@ test('a search leads to notes, whose steps open in the player @everywhere', asyn
   if (!terrarium.phone) await page.setViewportSize({ width: 1366, height: 650 });
   await terrarium.open('?notes=rollout');
   await expect(page.locator('[data-section="bad"]')).toContainText('nginx=nginx:1.99');
+  await expect(page.locator('[data-section="undo"] [data-output]')).toContainText('Warning:');
+  await expect(page.locator('[data-notes] details')).toHaveCount(1);
   await expect(page.locator('[data-notes] details[open]')).toHaveCount(0);
 
   await page.locator('[data-close-notes]').click();
@@ -34,7 +36,7 @@ test('a search leads to notes, whose steps open in the player @everywhere', asyn
   await page.locator('[data-try-step="predict"]').click();
   await page.locator('[data-option="serve"]').click();
   await page.locator('[data-next]').click();
-  await expect(page.locator('[data-section="predict"] details[open]')).toBeInViewport();
+  await expect(page.locator('[data-section="predict"]')).toBeInViewport();
 
   await page.locator('[data-try-step="predict"]').click();
   await page.locator('[data-option="serve"]').waitFor();
@@ -88,9 +90,12 @@ test('a missed question returns the next day, and not the day after', async ({
   const place = await savedPlace();
   await returnOnDay(1);
   await page.locator('[data-welcome] [data-review]').click();
+  await expect(page.locator('[data-review-place]')).toHaveText('Review · 1 of 1');
+  await expect(page.locator('[data-step="pod"]')).not.toContainText('In ten minutes');
   await page.locator('[data-step="pod"] [data-option="node"]').click();
   await expect(page.locator('[data-guess="answered"]')).toContainText('The kubelet watches');
   await page.locator('[data-next]').click();
+  await expect(page.locator('[data-review-result="1"]')).toContainText('comes back in 3 days');
   await expect(page.locator('[data-next-review="3"]')).toBeVisible();
   expect(await savedPlace()).toEqual(place);
 
@@ -98,6 +103,52 @@ test('a missed question returns the next day, and not the day after', async ({
   await page.locator('[data-lessons]').click();
   await expect(page.locator('[data-next-review="2"]')).toBeVisible();
   await expect(page.locator('[data-review]')).toHaveCount(0);
+});
+
+test('a lesson ends with its missed questions and its task, and a review has both @everywhere', async ({
+  page,
+  terrarium,
+}) => {
+  await page.addInitScript(() => {
+    const progress = { done: ['labels'], due: { 'first-pod/predict': 1, labels: 1 } };
+    if (localStorage.getItem('terrarium.lessons') === null)
+      localStorage.setItem('terrarium.lessons', JSON.stringify(progress));
+  });
+  await terrarium.open('?lesson=first-pod&step=5');
+  await page.locator('[data-step="now-you"]').waitFor();
+  await page.locator('[data-show-me]').click();
+  await page.locator('[data-next]:enabled').click();
+  await expect(page.locator('[data-missed-questions] li')).toHaveCount(1);
+
+  await page.locator('[data-offered-task="start-two-pods"]').click();
+  await page.locator('[data-step="task"] [data-all-lessons]').click();
+  await page.locator('[data-learn] [data-review]').click();
+  await expect(page.locator('[data-review-place]')).toContainText(/1.+2/);
+  await page.locator('[data-step="predict"] [data-option="restart"]').click();
+  await page.locator('[data-next]').click();
+
+  await expect(
+    page.locator('[data-lesson-taken="clean-up-by-label"] [data-check-goals]'),
+  ).toBeVisible();
+  await page.locator('[data-skip-task]').click();
+  await expect(page.locator('[data-review-result="1"] li')).toHaveCount(2);
+  await expect(page.locator('[data-review-result] h2')).toBeFocused();
+  await terrarium.expectAccessible();
+
+  await page.locator('[data-close-review]').click();
+  await expect(page.locator('[data-chapter]')).toHaveCount(10);
+  await expect(page.locator('[data-due]')).toHaveCount(0);
+});
+
+test('a blank stays in view beside the reply to it @everywhere', async ({ page, terrarium }) => {
+  if (terrarium.phone) await page.setViewportSize({ width: 390, height: 700 });
+  await terrarium.open('?lesson=images&step=4');
+
+  const blank = page.locator('[data-step="push"] [data-fill] input');
+  await blank.fill('ann/site');
+  await blank.press('Enter');
+  await expect(page.locator('[data-reply="no-tag"]')).toBeInViewport();
+  await expect(blank).toBeInViewport({ ratio: 1 });
 });
 
 test('a lesson’s editor stays open until its file is accepted @long', async ({

@@ -4,13 +4,14 @@ import type { Attempt } from './attempt.ts';
 import type { Lesson } from './lesson.ts';
 import { markFinished, reschedule } from './marks.ts';
 import { parseLesson } from './parse-lesson.ts';
-import { planReview, reviewKey } from './review.ts';
-import { filesOf } from './testing/folders.ts';
+import { findDueSteps, planReview, reviewKey, tasksByLesson } from './review.ts';
+import { filesOf, headOf, readOrder, taskFolders } from './testing/folders.ts';
 
 const read = (id: string) => parseLesson(filesOf(id)).value as Lesson;
 const lessons = ['tour', 'rollout', 'probes', 'upgrade', 'no-pods-at-all'].map(read);
 const none = { due: {}, passes: {} };
-const plan = (due: Record<string, number>) => planReview(lessons, { due }, 10).map(reviewKey);
+const plan = (due: Record<string, number>) =>
+  planReview(findDueSteps(lessons, new Map(), { due }, 10)).map(reviewKey);
 const finish = (attempt: Attempt) =>
   markFinished({ ...none, done: [], alone: [] }, read('rollout'), attempt, 10);
 
@@ -49,4 +50,24 @@ it('offers five steps with at most two exercises, which is what an old due lesso
 
 it('leaves out what is excluded, unknown, an incident, or not due', () => {
   expect(plan({ upgrade: 1, 'tour/gone': 1, 'no-pods-at-all': 1, rollout: 11 })).toEqual([]);
+});
+
+const course = readOrder().flatMap((track) => track.lessons);
+const tasks = [...taskFolders.keys()].flatMap((id) => headOf(read(id)) ?? []);
+
+it('has a task at the end of every lesson of the beginners’ chapter', () => {
+  const chapter = readOrder()[0]?.chapters[1]?.lessons ?? [];
+  const hasTask = (id: string, at: number) =>
+    tasksByLesson(course, tasks, chapter.slice(0, at + 1)).has(id);
+
+  expect(chapter.filter(hasTask)).toHaveLength(7);
+  expect(tasksByLesson(course, tasks, ['declare']).size, 'without labels').toBe(0);
+});
+
+it('offers a lesson’s task instead of its exercise, and only once', () => {
+  const own = tasksByLesson(course, tasks, ['rollout']);
+  const task = 'back-to-what-worked';
+
+  for (const due of [{ rollout: 1 }, { [task]: 1 }, { rollout: 1, [task]: 2 }])
+    expect(findDueSteps(lessons, own, { due }, 10).map((each) => each.task?.id)).toEqual([task]);
 });

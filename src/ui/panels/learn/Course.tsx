@@ -12,7 +12,7 @@ import { NotesLink } from '../lesson/prose/NotesLink.tsx';
 import { Banner } from './Banner.tsx';
 import { Chapters, chaptersOf, type ShelfProps } from './Chapters.tsx';
 import css from './learn.module.css';
-import { PracticeBanner, ReviewBanner } from './Review.tsx';
+import { PracticeBanner, ReviewBanner, ReviewResult } from './Review.tsx';
 import { LessonEntry } from './ShelfEntry.tsx';
 import { texts } from './texts.ts';
 import { lessonLabels } from '../lesson/labels.ts';
@@ -21,6 +21,8 @@ import { useCourseLanguage } from '../../store/lesson/course-language.ts';
 export function Course({ library, ...choice }: ShelfProps) {
   const language = useCourseLanguage();
   const next = useLesson(({ progress }) => nextLessonId(library, progress));
+  const reviewed = useLesson((state) => state.reviewed);
+  if (reviewed !== undefined) return <ReviewResult drill={reviewed} />;
 
   const chapters = chaptersOf(library, language).map(({ chapter, ...head }) => {
     const lessons = chapter.lessons.flatMap((id) => library.lessons[id] ?? []);

@@ -24,6 +24,8 @@ interface RowProps {
   readonly action?: string;
   readonly isDone?: boolean;
   readonly isAlone?: boolean;
+  /** A lesson's star is only about its last exercise. */
+  readonly isLesson?: boolean;
   readonly open: () => void;
   readonly children?: ReactNode;
 }
@@ -31,7 +33,8 @@ interface RowProps {
 export function Row(props: RowProps) {
   const { id, mark, title, facts, minutes, action, isDone = false, isAlone = false } = props;
   const say = useSay();
-  const status = say((isAlone ? practiceLabels.doneAlone : lessonLabels.done)());
+  const alone = practiceLabels[props.isLesson ? 'exerciseAlone' : 'doneAlone'];
+  const status = say((isAlone ? alone : lessonLabels.done)());
 
   return (
     <li>
@@ -104,6 +107,7 @@ export function LessonEntry({
   return (
     <Row
       {...{ id, title, minutes, isDone, isAlone }}
+      isLesson
       facts={[
         step > 0 && say(lessonLabels.left({ step: step + 1, count: steps.length })),
         terms.join(', '),

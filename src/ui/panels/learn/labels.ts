@@ -14,6 +14,8 @@ export const practiceLabels = defineTexts('practice:', {
   onYourOwn: 'on your own',
   withHelp: 'with help',
   doneAlone: 'solved unaided',
+  exerciseAlone: 'last exercise solved unaided',
+  offer: 'Practice on your own · {{minutes}} min',
   preparing: 'Preparing the cluster…',
   goals: 'What gets checked',
   check: 'Check',

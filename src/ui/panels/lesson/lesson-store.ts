@@ -119,13 +119,24 @@ export function openDrill(page: Page, drill: Drill): void {
   const [first] = steps;
   const current = steps[at];
 
-  if (current !== undefined) {
+  if (current?.task !== undefined) page.errors.catch(openDrillTask(page, current.task.id, drill));
+  else if (current !== undefined) {
     const { lesson, step } = current;
     const place = { step: lesson.steps.indexOf(step), answers: {} };
     enter(page, withoutPredictions(lesson), {}, { drill }).open(place);
   } else if (source === 'notes' && first !== undefined)
     openNotes(page, { id: first.lesson.id, section: first.step.id });
-  else openCourse(page);
+  else {
+    page.lesson.chooseShelf('course');
+    leaveLesson(page);
+    page.lesson.showReviewed(drill);
+  }
+}
+
+async function openDrillTask(page: Page, id: string, drill: Drill): Promise<void> {
+  const seed = randomSeed();
+  const task = await findLesson(await page.lesson.loadLibrary(), id, seed);
+  if (task !== undefined) enter(page, task, { seed }, { drill }).open();
 }
 
 /** Shows a page of notes. A lesson that is open keeps its place. */
@@ -279,7 +290,10 @@ function enter(
   page.view.resetTabs();
   page.view.showTab('terminal');
   page.view.showTab('card');
-  openFile(page, lesson, 'web.yaml' in lesson.files ? 'web.yaml' : (lesson.setup.apply[0] ?? ''));
+
+  const empty = Object.keys(lesson.files).find((name) => lesson.files[name] === '');
+  const main = 'web.yaml' in lesson.files ? 'web.yaml' : lesson.setup.apply[0];
+  openFile(page, lesson, empty ?? main ?? '');
   return machine;
 }
 
@@ -340,6 +354,7 @@ function dependenciesFor(
       if (single === undefined || isForeign || isReviewed || !(isReview || isMissed)) return;
 
       isReviewed = isReview;
+      page.lesson.noteResult(isPassed);
       page.lesson.saveReview(reviewKey(single), isPassed);
     },
     onSave(saved) {
@@ -350,6 +365,7 @@ function dependenciesFor(
     },
     onFinish(attempt) {
       page.lesson.showStepStart(lastEntryId(page), []);
+      page.lesson.noteResult(attempt.wasHelped !== true);
       if (!isForeign) page.lesson.saveFinished(lesson, attempt);
     },
   };

@@ -8,6 +8,7 @@ import type {
   Term,
   LessonFiles,
 } from '#lesson/lesson.ts';
+import { tasksByLesson } from '#lesson/review.ts';
 import { maxSeed } from '#lesson/variants.ts';
 import type { Language } from '../frame/stored-settings.ts';
 import type { Progress } from './lesson-progress.ts';
@@ -75,6 +76,14 @@ export function tasksOf(library: Library, part: Pick<Track, 'lessons'>): readonl
   return library.tasks
     .filter((task) => part.lessons.includes(ids[placeOf(task)] ?? ''))
     .toSorted((a, b) => placeOf(a) - placeOf(b));
+}
+
+/** The task that follows each finished lesson, by the lesson's id. */
+export function ownTasks(
+  library: Library | undefined,
+  { done }: Pick<Progress, 'done'>,
+): ReadonlyMap<string, TaskHead> {
+  return library === undefined ? new Map() : tasksByLesson(lessonIds(library), library.tasks, done);
 }
 
 /** Sorted in course order. */

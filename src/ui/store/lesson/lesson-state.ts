@@ -4,12 +4,12 @@ import { betweenSteps, type Attempt, type AttemptState, type SavedStep } from '#
 import { detailAt, partsOfDetail } from '#lesson/controls.ts';
 import type { Exam, Question } from '#lesson/exam.ts';
 import type { Lesson } from '#lesson/lesson.ts';
-import { markFinished, reschedule } from '#lesson/marks.ts';
+import { mark, markFinished, reschedule } from '#lesson/marks.ts';
 import { dayMs } from '#lesson/on-call.ts';
 import type { SingleStep } from '#lesson/review.ts';
 import { say } from '../../i18n/say.ts';
 import type { SettingsStore } from '../frame/settings.ts';
-import { importLibrary, type Library } from './lesson-library.ts';
+import { importLibrary, ownTasks, type Library } from './lesson-library.ts';
 import { progressKey, readProgress, type Progress } from './lesson-progress.ts';
 import type { NoticeStore } from '../frame/notices.ts';
 import { Store } from '../store.ts';
@@ -32,6 +32,8 @@ export interface Drill {
   readonly source: 'review' | 'notes';
   readonly steps: readonly SingleStep[];
   readonly at: number;
+  /** Whether each step so far was passed, by its index. */
+  readonly results?: Readonly<Record<number, boolean>>;
 }
 
 export interface LessonState extends Omit<AttemptState, 'phase'> {
@@ -40,6 +42,8 @@ export interface LessonState extends Omit<AttemptState, 'phase'> {
   /** What Learn shows in place of the shelf. */
   readonly notes: NotesPlace | undefined;
   readonly drill: Drill | undefined;
+  /** The review that has just ended. Learn says how it went. */
+  readonly reviewed: Drill | undefined;
   readonly lesson: Lesson | undefined;
   /**
    * Whether the lesson came from a link or the editor. If so, it doesn't affect the saved progress.
@@ -60,6 +64,7 @@ const noLesson = {
   ...betweenSteps,
   lesson: undefined,
   drill: undefined,
+  reviewed: undefined,
   phase: 'list',
   attempt: {},
   rebuildsTo: undefined,
@@ -151,7 +156,7 @@ export class LessonStore extends Store<LessonState> {
   }
 
   chooseShelf(shelf: LessonState['shelf']): void {
-    this.setState({ shelf, notes: undefined });
+    this.setState({ shelf, notes: undefined, reviewed: undefined });
   }
 
   showNotes(notes: NotesPlace): void {
@@ -217,12 +222,37 @@ export class LessonStore extends Store<LessonState> {
     const solvedDays =
       attempt.day === undefined || attempt.usedShowMe === true ? [] : [attempt.day];
     this.setProgress({
-      ...markFinished(progress, lesson, attempt, today()),
+      ...markFinished(this.withoutExerciseOf(id), lesson, attempt, today()),
       current: '',
       left: without(progress.left, id),
       rounds: { ...progress.rounds, [id]: (progress.rounds[id] ?? 0) + 1 },
       days: [...new Set([...progress.days, ...solvedDays])],
     });
+  }
+
+  /** A task that the learner has given up on returns tomorrow. */
+  saveSkipped(taskId: string): void {
+    this.setProgress(mark(this.withoutExerciseOf(taskId), taskId, 'missed', today()));
+  }
+
+  /** Once a lesson's task has been tried, its schedule replaces that of the lesson's exercise. */
+  private withoutExerciseOf(taskId: string): Progress {
+    const { library, progress } = this.state;
+    const [lessonId = ''] =
+      [...ownTasks(library, progress)].find(([, { id }]) => id === taskId) ?? [];
+
+    return { ...progress, due: without(progress.due, lessonId) };
+  }
+
+  /** Notes how the open drill's current step went. */
+  noteResult(isPassed: boolean): void {
+    const { drill } = this.state;
+    if (drill !== undefined)
+      this.setState({ drill: { ...drill, results: { ...drill.results, [drill.at]: isPassed } } });
+  }
+
+  showReviewed(reviewed: Drill | undefined): void {
+    this.setState({ reviewed });
   }
 
   /** Decides when a step returns. `key` is its `reviewKey`. */

@@ -6,9 +6,11 @@ import { clock } from '../../../i18n/format.ts';
 import { CardBody } from '../CardBody.tsx';
 import { CopyButton } from '../CopyButton.tsx';
 import css from '../lesson.module.css';
-import { leaveLesson, restartStep, showHint, startTask } from '../lesson-store.ts';
+import { leaveLesson, nextStep, restartStep, showHint, startTask } from '../lesson-store.ts';
 import { linkTo } from '../links.ts';
 import { Inlines, scrollTo } from '../prose/Prose.tsx';
+import { ReviewPlace } from '../review/ReviewPlace.tsx';
+import { reviewTexts } from '../review/texts.ts';
 import { CheckButton } from '../steps/StepCard.tsx';
 import { TutorBox } from '../steps/TutorBox.tsx';
 import task from '../task.module.css';
@@ -37,6 +39,7 @@ export function TaskCard(props: TaskProps) {
         data-step={isRunning ? step.id : undefined}
         heading={
           <>
+            <ReviewPlace />
             <p className={task.head}>
               <span>{`${say(practiceLabels[`kind.${lesson.task?.kind ?? 'build'}`]())} · ${say(practiceLabels[isHelped ? 'withHelp' : 'onYourOwn']())}`}</span>
               {isRunning && <Elapsed />}
@@ -78,11 +81,7 @@ export function TaskCard(props: TaskProps) {
           <button type="button" onClick={() => restartStep(page)} data-restart-step>
             {say(practiceLabels.restart())}
           </button>
-          {!isForeign && (
-            <button type="button" onClick={() => startAnother(page, lesson)} data-another>
-              {say(practiceLabels.another())}
-            </button>
-          )}
+          {!isForeign && <OtherTaskButton lesson={lesson} />}
           {!isForeign && (
             <CopyButton
               label={say(practiceLabels.copy())}
@@ -106,6 +105,27 @@ export function TaskCard(props: TaskProps) {
         {isRunning ? <CheckButton /> : <Preparing />}
       </footer>
     </>
+  );
+}
+
+/** Leaves the task unsolved, for its next variant or for the rest of the review. */
+function OtherTaskButton({ lesson }: { readonly lesson: Lesson }) {
+  const page = usePage();
+  const say = useSay();
+  const isReview = useLesson(({ drill }) => drill !== undefined);
+  const skip = (): void => {
+    page.lesson.saveSkipped(lesson.id);
+    nextStep(page);
+  };
+
+  return isReview ? (
+    <button type="button" onClick={skip} data-skip-task>
+      {say(reviewTexts.skip())}
+    </button>
+  ) : (
+    <button type="button" onClick={() => startAnother(page, lesson)} data-another>
+      {say(practiceLabels.another())}
+    </button>
   );
 }
 

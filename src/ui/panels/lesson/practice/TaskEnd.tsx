@@ -7,8 +7,10 @@ import { useSay } from '../../../i18n/say.ts';
 import { Button } from '../../../design/Button.tsx';
 import { CardBody } from '../CardBody.tsx';
 import css from '../lesson.module.css';
-import { leaveLesson } from '../lesson-store.ts';
+import { leaveLesson, nextStep } from '../lesson-store.ts';
 import { Inlines, Prose } from '../prose/Prose.tsx';
+import { lessonLabels } from '../labels.ts';
+import { ReviewPlace } from '../review/ReviewPlace.tsx';
 import { Replay } from './Replay.tsx';
 import task from '../task.module.css';
 import { startAnother } from './TaskCard.tsx';
@@ -22,6 +24,7 @@ export function TaskEnd(props: TaskProps) {
   const { lesson, prose } = props;
   const { verdict = {}, wasHelped, question } = useLesson((state) => state.attempt);
   const isForeign = useLesson((state) => state.isForeign);
+  const isReview = useLesson(({ drill }) => drill !== undefined);
   const isReplayed = useLesson((state) => state.phase === 'finished');
   const isMissed = !isSolved(verdict);
   const result = isMissed ? 'missed' : (wasHelped === true && 'helped') || 'alone';
@@ -30,6 +33,7 @@ export function TaskEnd(props: TaskProps) {
       <CardBody
         heading={
           <>
+            <ReviewPlace />
             <p className={isMissed ? task.missed : css.finished} role="alert" data-result={result}>
               {isMissed ? '✕' : '✓'} {say(practiceLabels[`result.${result}`]())}
             </p>
@@ -61,7 +65,12 @@ export function TaskEnd(props: TaskProps) {
         >
           {say(practiceLabels[question === undefined ? 'all' : 'exam.back']())}
         </Button>
-        {!isForeign && (
+        {isReview && (
+          <Button kind="primary" onClick={() => nextStep(page)} data-next>
+            {say(lessonLabels.next())}
+          </Button>
+        )}
+        {!isForeign && !isReview && (
           <Button kind="primary" onClick={() => startAnother(page, lesson)} data-another>
             {say(practiceLabels.another())}
           </Button>

@@ -1,6 +1,7 @@
 // The end of a lesson: a summary, one thing to try in the same cluster, and the key terms.
 import { tourId, type Lesson, type LessonProse } from '#lesson/lesson.ts';
 import { resultOf } from '#lesson/marks.ts';
+import { reviewableSteps, reviewKey } from '#lesson/review.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { Button } from '../../../design/Button.tsx';
 import { CardBody } from '../CardBody.tsx';
@@ -8,9 +9,11 @@ import { Debrief } from '../practice/Debrief.tsx';
 import { EarlierSteps } from './EarlierSteps.tsx';
 import css from '../lesson.module.css';
 import { leaveLesson, startLesson } from '../lesson-store.ts';
-import { lessonAfter, type Library } from '../../../store/lesson/lesson-library.ts';
+import { lessonAfter, ownTasks, type Library } from '../../../store/lesson/lesson-library.ts';
 import { Printed } from './Printed.tsx';
 import { Inlines, Prose } from '../prose/Prose.tsx';
+import { ReviewList } from '../review/ReviewList.tsx';
+import { reviewTexts } from '../review/texts.ts';
 import { KeyTerms, Terms } from '../prose/Terms.tsx';
 import { useLesson, usePage } from '../../../store/use-page.ts';
 import { lessonLabels } from '../labels.ts';
@@ -29,7 +32,6 @@ export function EndCard({
   const language = useCourseLanguage();
   const library = useLesson((state) => state.library);
   const isShared = useLesson((state) => state.attempt.isShared === true);
-  const isAlone = useLesson((state) => resultOf(lesson, state.attempt) === 'alone');
   const after = library === undefined ? undefined : lessonAfter(library, lesson);
   const endedTrack = library?.tracks.find(({ lessons }) => lessons.at(-1) === lesson.id);
   const chapters = library?.tracks.flatMap((track) => track.chapters) ?? [];
@@ -51,12 +53,7 @@ export function EndCard({
       <CardBody
         heading={
           <>
-            {' '}
-            <p className={css.finished}>
-              ✓{' '}
-              {say(lessonLabels[lesson.incident === undefined ? 'finished' : 'onCall.finished']())}
-              {isAlone && !isShared && ` · ${say(practiceLabels.doneAlone())}`}
-            </p>
+            <Result lesson={lesson} />
             <h2>{prose.title}</h2>
           </>
         }
@@ -65,6 +62,8 @@ export function EndCard({
           <Prose blocks={prose.end.blocks} />
         </div>
         {isTour && library !== undefined && <TrackChoice library={library} />}
+        <TaskOffer lesson={lesson} />
+        <MissedQuestions lesson={lesson} />
         {endedChapter !== undefined && !isTour && (
           <div className={css.chapterEnd} data-chapter-end={endedChapter.id}>
             <strong>
@@ -124,6 +123,62 @@ export function EndCard({
         )}
       </footer>
     </>
+  );
+}
+
+/** The lesson's questions that wait for a review. */
+function useMissedQuestions(lesson: Lesson) {
+  const due = useLesson(({ progress }) => progress.due);
+  const isForeign = useLesson((state) => state.isForeign);
+  if (isForeign) return [];
+  return reviewableSteps(lesson).filter((each) => each.step.ask && reviewKey(each) in due);
+}
+
+function Result({ lesson }: { readonly lesson: Lesson }) {
+  const say = useSay();
+  const attempt = useLesson((state) => state.attempt);
+  const count = useMissedQuestions(lesson).length;
+  const isAlone = resultOf(lesson, attempt) === 'alone' && attempt.isShared !== true;
+
+  const parts = [lessonLabels[lesson.incident === undefined ? 'finished' : 'onCall.finished']()];
+  if (count > 0) parts.push(reviewTexts.toReview({ count }));
+  else if (isAlone) parts.push(practiceLabels.doneAlone());
+  return <p className={css.finished}>{`✓ ${parts.map(say).join(' · ')}`}</p>;
+}
+
+function MissedQuestions({ lesson }: { readonly lesson: Lesson }) {
+  const say = useSay();
+  const steps = useMissedQuestions(lesson);
+  if (steps.length === 0) return null;
+
+  return (
+    <div className={css.next} data-missed-questions={steps.length}>
+      <strong>{say(reviewTexts.comingBack())}</strong>
+      <ReviewList steps={steps} />
+    </div>
+  );
+}
+
+function TaskOffer({ lesson }: { readonly lesson: Lesson }) {
+  const page = usePage();
+  const say = useSay();
+  const language = useCourseLanguage();
+  const task = useLesson(({ library, progress, isForeign }) =>
+    isForeign ? undefined : ownTasks(library, progress).get(lesson.id),
+  );
+  if (task === undefined) return null;
+
+  return (
+    <div className={css.tracks}>
+      <button
+        type="button"
+        onClick={() => page.errors.catch(startLesson(page, task.id))}
+        data-offered-task={task.id}
+      >
+        <b>{say(practiceLabels.offer({ minutes: task.minutes }))}</b>
+        {task.title[language]}
+      </button>
+    </div>
   );
 }
 

@@ -31,6 +31,7 @@ import { Printed } from './Printed.tsx';
 import { Inlines, keepInView, Prose, scrollTo } from '../prose/Prose.tsx';
 import { EarlierResult, SkippedLessons } from './StepContext.tsx';
 import { Needs } from '../practice/TaskParts.tsx';
+import { ReviewPlace } from '../review/ReviewPlace.tsx';
 import { Terms } from '../prose/Terms.tsx';
 import { TutorBox } from './TutorBox.tsx';
 import { useShownStep } from './use-shown-step.ts';
@@ -61,7 +62,8 @@ export function StepCard({ lesson, prose }: CardProps) {
   useEffect(() => {
     const isDone = page.lesson.state.step?.done === true;
     const losesFocus = isDone ? 'body, :disabled' : `body, :disabled, .${css.footer} button`;
-    if (index > 0 && document.activeElement?.matches(losesFocus) === true)
+    const hasMovedOn = index > 0 || page.lesson.state.drill !== undefined;
+    if (hasMovedOn && document.activeElement?.matches(losesFocus) === true)
       heading.current?.focus({ preventScroll: true });
   }, [page, index, stepId]);
   useStaging(lesson, step && index, step?.done === true);
@@ -79,6 +81,7 @@ export function StepCard({ lesson, prose }: CardProps) {
             ) : (
               <Bars count={lesson.steps.length} at={index} />
             )}
+            <ReviewPlace />
             <h2 ref={heading} tabIndex={-1}>
               {prose.title}
             </h2>
@@ -120,8 +123,11 @@ export function StepCard({ lesson, prose }: CardProps) {
 function Introduction({ lesson, prose, index }: CardProps & { readonly index: number }) {
   const say = useSay();
   const isForeign = useLesson((state) => state.isForeign);
-  const isSingle = useLesson((state) => state.drill !== undefined);
-  if (index > 0) return isSingle && <EarlierResult lesson={lesson} prose={prose} index={index} />;
+  const source = useLesson((state) => state.drill?.source);
+  // A question stands alone. The step before it is often about something else.
+  if (source === 'review' && lesson.steps[index]?.ask !== undefined) return null;
+  if (index > 0)
+    return source !== undefined && <EarlierResult lesson={lesson} prose={prose} index={index} />;
 
   return (
     <>
