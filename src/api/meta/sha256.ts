@@ -38,7 +38,7 @@ export function generatedNameHash(object: {
   // Match Go's json.Marshal output: sorted keys, and escaped HTML characters.
   const text = JSON.stringify({
     binaryData: sorted(object.binaryData) ?? undefined,
-    data: sorted(object.data),
+    data: object.data === '' ? '' : sorted(object.data),
     kind: object.kind,
     name: object.metadata.name,
     type: object.kind === 'Secret' ? (object.type ?? '') : undefined,

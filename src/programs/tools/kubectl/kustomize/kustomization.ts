@@ -17,7 +17,12 @@ const selector = v.object({
   labelSelector: text,
   annotationSelector: text,
 });
-const patch = v.object({ path: text, patch: text, target: v.optional(selector) });
+const patch = v.object({
+  path: text,
+  patch: text,
+  target: v.optional(selector),
+  options: v.optional(v.record(v.string(), v.boolean())),
+});
 const image = v.object({ name: text, newName: text, newTag: text, digest: text });
 const generatorOptions = v.optional(
   v.object({ disableNameSuffixHash: flag, immutable: flag, labels: pairs, annotations: pairs }),
@@ -86,17 +91,25 @@ export type FieldOptions = v.InferOutput<typeof fieldOptions>;
 export interface Resource {
   readonly object: Manifest;
   readonly hashed: boolean;
-  /** The name it was declared with, which patches and replicas use to refer to it. */
-  readonly declared: string;
+  /** Every name and namespace that it has had. Patches and other objects may use any of them. */
+  readonly names: readonly string[];
+  readonly namespaces: readonly string[];
+  /** The prefixes and suffixes that it got. They tell two copies of one base apart. */
+  readonly affixes: readonly string[];
 }
+
+export const withObject = (resource: Resource, object: Manifest): Resource => ({
+  ...resource,
+  object,
+  names: [...resource.names, String(object.metadata?.name)],
+  namespaces: [...resource.namespaces, String(object.metadata?.namespace ?? 'default')],
+});
+
+export const resourceOf = (object: Manifest, hashed = false): Resource =>
+  withObject({ object, hashed, names: [], namespaces: [], affixes: [] }, object);
 
 /** An object of any kind, with the fields that kustomize changes where they exist. */
 export interface Manifest extends ApiObject {
   readonly data?: Readonly<Record<string, string>>;
   readonly subjects?: readonly { readonly kind: string; readonly name: string }[];
-  readonly spec?: {
-    readonly replicas?: number;
-    readonly selector?: { readonly matchLabels?: object };
-    readonly template?: { readonly metadata?: Partial<ApiObject['metadata']> };
-  };
 }

@@ -95,6 +95,39 @@ describe('kustomize', () => {
     ]);
   });
 
+  // The expected values in this test and the next are those of kubectl 1.36.
+  test('renames the Namespace, creates selectors, and leaves a custom kind’s template alone', () => {
+    const files = {
+      '/a/kustomization.yaml': 'namespace: dev\ncommonLabels: {a: b}\nresources: [all.yaml]',
+      '/a/all.yaml': [
+        '{apiVersion: v1, kind: Namespace, metadata: {name: team}}',
+        '{apiVersion: v1, kind: Service, metadata: {name: web}}',
+        '{apiVersion: x.io/v1, kind: Sealed, metadata: {name: key}, spec: {template: {}}}',
+      ].join('\n---\n'),
+    };
+
+    const [namespace, service, custom] = build(files, '/a');
+    expect(namespace?.metadata).toEqual({ name: 'dev', labels: { a: 'b' } });
+    expect(service).toHaveProperty('spec.selector', { a: 'b' });
+    expect(custom).toHaveProperty('spec.template', {});
+  });
+
+  test('a patch may use a name from before a prefix, and its items come first', () => {
+    const patchOf = (env: string) =>
+      `patches:\n- patch: '{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{name: main, env: ${env}}]}}}}'`;
+    const files = {
+      ...base,
+      '/b/kustomization.yaml': `resources: [../base]\nnamePrefix: b-\n${patchOf('[{name: A}, {name: B}]')}`,
+      '/c/kustomization.yaml': `resources: [../b]\n${patchOf('[{name: B, valueFrom: {configMapKeyRef: {name: conf}}}]')}`,
+    };
+
+    const [config, , deployment] = build(files, '/c') as Built;
+    expect(deployment.spec.template.spec.containers[0]?.env).toEqual([
+      { name: 'B', valueFrom: { configMapKeyRef: { name: config.metadata.name } } },
+      { name: 'A' },
+    ]);
+  });
+
   test.each(['vars', 'transformers', 'helmCharts'])('refuses %s, and does not ignore it', (field) =>
     expect(() => build({ '/a/kustomization.yaml': `${field}: [{name: X}]` }, '/a')).toThrow(
       `Terrarium does not simulate the field ${field}`,

@@ -2,8 +2,8 @@
 // prefixes, labels, annotations, images, replicas, generators, patches, replacements.
 import { parseYaml, splitDocuments } from '#api/yaml/parse-yaml.ts';
 import { generatedNameHash } from '#api/meta/sha256.ts';
-import type { ApiObject, Json, ObjectMeta } from '#api/meta/object.ts';
-import { isObject, isList } from '#api/meta/patch/values.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import { notSimulated } from '#api/limits/not-simulated.ts';
 import { InputError } from '../errors.ts';
 import { withGenerated, generate } from './generators.ts';
 import {
@@ -17,31 +17,18 @@ import {
   decode,
 } from './kustomization-file.ts';
 import { applyPatch } from './patches.ts';
-import { inLegacyOrder, renameReferences } from './references.ts';
+import { inLegacyOrder, renameReferences, renamesFor } from './references.ts';
 import { withReplacements } from './replacements.ts';
 import {
   replacement,
-  type Image,
-  type Kustomization,
+  resourceOf,
+  withObject,
   type Manifest,
   type Patch,
   type Resource,
 } from './kustomization.ts';
 import { asJson, asObject, itemsOfList } from '../objects.ts';
-/** The kinds that `replicas` applies to. */
-const scaled = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController']);
-const clusterKinds = new Set([
-  'Namespace',
-  'Node',
-  'ClusterRole',
-  'ClusterRoleBinding',
-  'CustomResourceDefinition',
-  'PersistentVolume',
-  'StorageClass',
-  'PriorityClass',
-  'IngressClass',
-  'RuntimeClass',
-]);
+import { withImages, withMetadata, withReplicas } from './transformers.ts';
 
 /**
  * Builds the objects of a folder's kustomization, as `kubectl kustomize` prints them. Throws
@@ -54,16 +41,17 @@ export function buildKustomization(
 ): ApiObject[] {
   const root = folder.replace(/\/+$/, '') || '/';
   const resources = buildLevel(read, root, warn);
-  const renames = new Map<string, string>();
-  const named = resources.map(({ object, hashed }) => {
-    if (!hashed) return object;
+  const named = resources.map((each) => {
+    const { object, hashed } = each;
+    if (!hashed) return each;
 
-    const name = `${object.metadata.name}-${generatedNameHash({ ...object, metadata: { name: '' } })}`;
-    renames.set(`${object.kind}/${object.metadata.name}`, name);
-    return { ...object, metadata: { ...object.metadata, name } };
+    // Kustomize hashes a missing field as an empty string.
+    const name = `${object.metadata.name}-${generatedNameHash({ data: '', ...object, metadata: { name: '' } })}`;
+    return { ...each, object: { ...object, metadata: { ...object.metadata, name } } };
   });
 
-  return inLegacyOrder(named.map((object) => renameReferences(object, renames)));
+  // An overlay may use any name that an object has had, so the references are updated last.
+  return inLegacyOrder(named.map((each) => renameReferences(each.object, renamesFor(each, named))));
 }
 
 /** `given` holds the parent's resources, which a component may change. */
@@ -95,28 +83,20 @@ function buildLevel(
     text.includes('\n') ? { patch: text } : { path: text },
   );
 
-  for (const { patch, path = '', target } of [...merges, ...k.patchesJson6902, ...k.patches]) {
-    const full = join(root, path);
-    const source = patch ?? read(full);
-    if (source === undefined)
-      throw new InputError(
-        `trouble configuring builtin PatchTransformer with config: \`\npath: ${path}\n\`: failed to get the patch file from path(${path}): evalsymlink failure on '${full}' : lstat ${full}: no such file or directory`,
-      );
-    for (const part of splitDocuments(source))
-      resources = applyPatch(resources, parseYaml(part.text), target);
-  }
+  resources = withPatches(resources, [...merges, ...k.patches], root, read);
+  resources = resources.map((each) => withObject(each, withMetadata(each.object, k)));
+  resources = withPatches(resources, k.patchesJson6902, root, read);
+  resources = k.replicas.reduce(withReplicas, resources);
 
-  const renames = new Map<string, string>();
-  const changed = resources.map((resource) => {
-    const object = transform(resource, k);
-    if (object.metadata?.name !== resource.object.metadata?.name)
-      renames.set(`${object.kind}/${resource.object.metadata?.name}`, object.metadata.name);
-    return { ...resource, object };
+  const moved = resources.map((each) => {
+    const object = asObject(withImages(asJson(each.object), k.images));
+    return {
+      ...each,
+      object: withMovedSubjects(object, k.namespace, resources),
+      affixes: [...each.affixes, ...[k.namePrefix, k.nameSuffix].flatMap((affix) => affix || [])],
+    };
   });
-  const moved = changed.map((each) => ({
-    ...each,
-    object: withMovedSubjects(renameReferences(each.object, renames), k.namespace, changed),
-  }));
+
   // A file has one replacement, or a list of them.
   const readReplacements = (path: string) =>
     [parseYaml(read(join(root, path)) ?? '') ?? {}].flat().map((each) => decode(replacement, each));
@@ -127,6 +107,31 @@ function buildLevel(
       each.path === undefined ? [each] : readReplacements(each.path),
     ),
   );
+}
+
+function withPatches(
+  resources: readonly Resource[],
+  patches: readonly Patch[],
+  root: string,
+  read: Read,
+): Resource[] {
+  let result = [...resources];
+  for (const { patch, path = '', target, options = {} } of patches) {
+    if (Object.values(options).includes(true))
+      throw new InputError(notSimulated('the options of a patch'));
+
+    const full = join(root, path);
+    const source = patch ?? read(full);
+    if (source === undefined)
+      throw new InputError(
+        `trouble configuring builtin PatchTransformer with config: \`\npath: ${path}\n\`: failed to get the patch file from path(${path}): evalsymlink failure on '${full}' : lstat ${full}: no such file or directory`,
+      );
+
+    for (const part of splitDocuments(source))
+      result = applyPatch(result, parseYaml(part.text), target);
+  }
+
+  return result;
 }
 
 /** Updates bindings whose service accounts moved to another namespace. */
@@ -144,9 +149,7 @@ function withMovedSubjects(
 
   const isHere = (name: string): boolean =>
     name === 'default' ||
-    resources.some(
-      ({ object: other }) => other.kind === 'ServiceAccount' && other.metadata.name === name,
-    );
+    resources.some((other) => other.object.kind === 'ServiceAccount' && other.names.includes(name));
 
   return {
     ...object,
@@ -158,6 +161,9 @@ function withMovedSubjects(
 
 /** Loads a kustomization's folder, or a file of objects. */
 function accumulate(read: Read, root: string, entry: string, warn: Warn): Resource[] {
+  if (/^(\w+:\/\/|git@|github\.com\/)/.test(entry))
+    throw new InputError(notSimulated(`the remote resource ${entry}`));
+
   const path = join(root, entry);
   const content = read(path);
   if (content === undefined) {
@@ -174,91 +180,15 @@ function accumulate(read: Read, root: string, entry: string, warn: Warn): Resour
   for (const part of splitDocuments(content)) {
     const value = parseYaml(part.text);
     if (value === null) continue;
-    for (const object of (itemsOfList(value) ?? [value]) as readonly Manifest[])
-      found.push({ object, hashed: false, declared: String(object.metadata?.name ?? '') });
+    for (const object of (itemsOfList(value) ?? [value]) as readonly Manifest[]) {
+      if (!object?.metadata?.name)
+        throw new InputError(
+          `accumulating resources: accumulation err='accumulating resources from '${entry}': missing metadata.name in object'`,
+        );
+
+      found.push(resourceOf(object));
+    }
   }
 
   return found;
-}
-
-function transform(resource: Resource, k: Kustomization): Manifest {
-  let result = resource.object;
-  const metadata = (changes: Partial<ObjectMeta>): void => {
-    result = { ...result, metadata: { ...result.metadata, ...changes } };
-  };
-
-  const template = (changes: (metadata: Partial<ObjectMeta>) => Partial<ObjectMeta>): void => {
-    if (result.spec?.template === undefined) return;
-
-    const { spec } = result;
-    result = {
-      ...result,
-      spec: {
-        ...spec,
-        template: { ...spec.template, metadata: changes(spec.template?.metadata ?? {}) },
-      },
-    };
-  };
-
-  if (k.namespace !== undefined && !clusterKinds.has(result.kind))
-    metadata({ namespace: k.namespace });
-  if (
-    (k.namePrefix !== undefined || k.nameSuffix !== undefined) &&
-    result.kind !== 'Namespace' &&
-    result.kind !== 'CustomResourceDefinition'
-  )
-    metadata({ name: `${k.namePrefix ?? ''}${result.metadata?.name}${k.nameSuffix ?? ''}` });
-
-  const labels = { ...k.commonLabels };
-  const plainLabels: Record<string, string> = {};
-  const templateLabels: Record<string, string> = {};
-  for (const entry of k.labels) {
-    Object.assign(entry.includeSelectors === true ? labels : plainLabels, entry.pairs ?? {});
-    if (entry.includeTemplates === true) Object.assign(templateLabels, entry.pairs ?? {});
-  }
-
-  if (Object.keys({ ...labels, ...plainLabels }).length > 0)
-    metadata({ labels: { ...result.metadata?.labels, ...plainLabels, ...labels } });
-  if (Object.keys({ ...labels, ...templateLabels }).length > 0)
-    template((now) => ({ ...now, labels: { ...now.labels, ...templateLabels, ...labels } }));
-  if (Object.keys(labels).length > 0 && result.spec !== undefined) {
-    let spec = result.spec;
-    if (result.kind === 'Service' && spec.selector !== undefined)
-      spec = { ...spec, selector: { ...spec.selector, ...labels } };
-    else if (spec.selector?.matchLabels !== undefined)
-      spec = {
-        ...spec,
-        selector: { ...spec.selector, matchLabels: { ...spec.selector.matchLabels, ...labels } },
-      };
-    result = { ...result, spec };
-  }
-
-  if (k.commonAnnotations !== undefined) {
-    metadata({ annotations: { ...result.metadata?.annotations, ...k.commonAnnotations } });
-    template((now) => ({ ...now, annotations: { ...now.annotations, ...k.commonAnnotations } }));
-  }
-
-  for (const entry of k.replicas)
-    if (entry.name === resource.declared && scaled.has(result.kind))
-      result = { ...result, spec: { ...result.spec, replicas: entry.count } };
-  return k.images.length === 0 ? result : asObject(withImages(asJson(result), '', k.images));
-}
-
-function withImages(value: Json, key: string, images: readonly Image[]): Json {
-  if (isList(value)) return value.map((item) => withImages(item, key, images));
-  if (isObject(value))
-    return Object.fromEntries(
-      Object.entries(value).map(([name, inner]) => [name, withImages(inner, name, images)]),
-    );
-  if (key !== 'image' || typeof value !== 'string') return value;
-
-  const match = /^(.*?)(?::([^:/@]+))?(@sha256:.*)?$/.exec(value) as RegExpExecArray;
-  const image = images.find((each) => each.name === match[1]);
-  if (image === undefined) return value;
-
-  const name = image.newName ?? match[1] ?? '';
-  if (image.digest !== undefined) return `${name}@${image.digest}`;
-
-  const tag = image.newTag ?? match[2];
-  return tag === undefined ? name : `${name}:${tag}`;
 }

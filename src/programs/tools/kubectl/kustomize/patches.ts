@@ -13,7 +13,10 @@ import {
 import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
 import type { Json, ObjectMeta } from '#api/meta/object.ts';
 import { InputError } from '../errors.ts';
-import type { Resource, Selector } from './kustomization.ts';
+import type { PatchSchema } from '#api/meta/patch/schema.ts';
+import { patchSchemaOf } from '#api/meta/patch/structure-schema.ts';
+import { findKind } from '#api/registry.ts';
+import { withObject, type Resource, type Selector } from './kustomization.ts';
 import { asJson, asObject } from '../objects.ts';
 
 export function applyPatch(
@@ -33,7 +36,7 @@ export function applyPatch(
     if (!matchesTarget(wanted, resource)) return [resource];
     return isDeletion(patch)
       ? []
-      : [{ ...resource, object: asObject(patched(asJson(resource.object), patch)) }];
+      : [withObject(resource, asObject(patched(asJson(resource.object), patch)))];
   });
 }
 
@@ -48,11 +51,13 @@ function patched(object: JsonObject, patch: Json): Json {
 
   // The patch's name selects its target; it does not rename it.
   const { metadata, apiVersion: _, kind: __, ...rest } = patch;
-  const { name: ___, ...about } = isObject(metadata) ? metadata : {};
-  return merge(object, { ...rest, ...definedFields({ metadata: nonEmpty(about) }) });
+  const { name: ___, namespace: ____, ...about } = isObject(metadata) ? metadata : {};
+  const known = findKind(String(object['apiVersion']), String(object['kind']));
+  const schema = known && patchSchemaOf(known.definition);
+  return merge(object, { ...rest, ...definedFields({ metadata: nonEmpty(about) }) }, schema);
 }
 
-function matchesWhole(pattern: string | undefined, text: string): boolean {
+export function matchesWhole(pattern: string | undefined, text: string): boolean {
   if (pattern === undefined) return true;
 
   const regex = compileRegex(`^(?:${pattern})$`);
@@ -61,7 +66,7 @@ function matchesWhole(pattern: string | undefined, text: string): boolean {
 }
 
 /** Matches the target of a patch or replacement, using whole-field patterns and selectors. */
-export function matchesTarget(wanted: Selector, { object, declared }: Resource): boolean {
+export function matchesTarget(wanted: Selector, { object, names, namespaces }: Resource): boolean {
   const [version = '', group = ''] = String(object.apiVersion).split('/').reverse();
   const metadata: Partial<ObjectMeta> = object.metadata ?? {};
   const selected = (text: string | undefined, values: ObjectMeta['labels']): boolean => {
@@ -73,46 +78,47 @@ export function matchesTarget(wanted: Selector, { object, declared }: Resource):
     matchesWhole(wanted.kind, object.kind) &&
     matchesWhole(wanted.group, group) &&
     matchesWhole(wanted.version, version) &&
-    matchesWhole(wanted.namespace, metadata.namespace ?? '') &&
-    (matchesWhole(wanted.name, declared) || matchesWhole(wanted.name, metadata.name ?? '')) &&
+    namespaces.some((each) => matchesWhole(wanted.namespace, each)) &&
+    names.some((each) => matchesWhole(wanted.name, each)) &&
     selected(wanted.labelSelector, metadata.labels) &&
     selected(wanted.annotationSelector, metadata.annotations)
   );
 }
 
-/** Merges lists of named items by name. */
-function merge(base: Json | undefined, patch: Json): Json {
-  if (isList(patch)) return isList(base) && patch.every(isObject) ? mergeLists(base, patch) : patch;
+const isReplacement = (patch: Json): boolean => isObject(patch) && patch['$patch'] === 'replace';
+
+/** Kustomize's own strategic merge, which orders a list's items differently from the API server's. */
+function merge(base: Json | undefined, patch: Json, schema: PatchSchema | undefined): Json {
+  if (isList(patch)) return mergeLists(isList(base) ? base : [], patch, schema);
   if (!isObject(patch)) return patch;
 
-  const result: MutableObject = isObject(base) ? { ...base } : {};
+  const result: MutableObject = isObject(base) && !isReplacement(patch) ? { ...base } : {};
   for (const [name, value] of Object.entries(patch)) {
-    if (value === null) delete result[name];
-    else set(result, name, merge(get(result, name), value));
+    if (value === null || isDeletion(value)) delete result[name];
+    else if (name !== '$patch')
+      set(result, name, merge(get(result, name), value, schema?.field(name)));
   }
 
   return result;
 }
 
-function mergeLists(base: readonly Json[], patch: readonly JsonObject[]): Json {
-  const key = ['name', 'containerPort', 'mountPath', 'port'].find((each) =>
-    patch.every((item) => each in item),
-  );
+function mergeLists(
+  base: readonly Json[],
+  patch: readonly Json[],
+  schema: PatchSchema | undefined,
+): Json {
+  const key = schema?.patchMergeKey;
   if (key === undefined) return patch;
 
-  const isSame = (item: Json, change: JsonObject): boolean =>
-    isObject(item) && item[key] === change[key];
-  const merged = base.flatMap((item) => {
-    const change = patch.find((each) => isSame(item, each));
-    if (change === undefined) return [item];
-    return isDeletion(change) ? [] : [merge(item, change)];
-  });
+  const keyOf = (item: Json) => (isObject(item) ? item[key] : undefined);
+  const directive = patch.find((item) => isReplacement(item) && keyOf(item) === undefined);
+  if (directive !== undefined) return patch.filter((item) => item !== directive);
 
-  // New items come first.
-  return [
-    ...patch.filter(
-      (change) => change['$patch'] === undefined && !base.some((item) => isSame(item, change)),
-    ),
-    ...merged,
-  ];
+  const find = (list: readonly Json[], like: Json) =>
+    list.find((item) => keyOf(item) === keyOf(like));
+  const changed = patch
+    .filter((change) => !isDeletion(change))
+    .map((change) => merge(find(base, change), change, schema?.item()));
+
+  return [...changed, ...base.filter((item) => find(patch, item) === undefined)];
 }

@@ -4,14 +4,46 @@ import { ascending } from '#api/meta/order.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
 import { isObject, isList, type JsonObject } from '#api/meta/patch/values.ts';
 import { asJson, asObject } from '../objects.ts';
+import type { Resource } from './kustomization.ts';
+import { kinds } from '#api/registry.ts';
 
 /** Maps `Kind/old name` to the new name. */
-export type Renames = ReadonlyMap<string, string>;
+type Renames = ReadonlyMap<string, string>;
+
+/** The final names of the objects that `from` can refer to. Of two namesakes, the closer one wins. */
+export function renamesFor(from: Resource, all: readonly Resource[]): Renames {
+  const { kind, metadata } = from.object;
+  const isBeside = ({ namespaces }: Resource) => namespaces.at(-1) === from.namespaces.at(-1);
+  const isVisible = (other: Resource) =>
+    isBeside(other) ||
+    !metadata.namespace ||
+    !other.object.metadata.namespace ||
+    kind === 'RoleBinding';
+  const sharedAffixes = ({ affixes }: Resource) =>
+    affixes.filter((each) => from.affixes.includes(each)).length;
+
+  return new Map(
+    all
+      .filter(isVisible)
+      .sort(
+        (a, b) =>
+          Number(isBeside(a)) - Number(isBeside(b)) ||
+          sharedAffixes(a) - sharedAffixes(b) ||
+          b.affixes.length - a.affixes.length,
+      )
+      .flatMap(({ object, names }) =>
+        names.map((name) => [`${object.kind}/${name}`, object.metadata.name] as const),
+      ),
+  );
+}
 
 /** Keys whose value is an object's name, with that object's kind. */
 const namedByKey: Readonly<Record<string, string>> = {
   serviceAccountName: 'ServiceAccount',
   claimName: 'PersistentVolumeClaim',
+  policyName: 'ValidatingAdmissionPolicy',
+  volumeName: 'PersistentVolume',
+  'nginx.ingress.kubernetes.io/auth-secret': 'Secret',
   secretName: 'Secret',
   serviceName: 'Service',
   storageClassName: 'StorageClass',
@@ -31,13 +63,18 @@ const namedByParent: Readonly<Record<string, string>> = {
   secrets: 'Secret',
 };
 /** The fields whose reference has its own `kind`. */
-const typed = new Set(['roleRef', 'subjects', 'scaleTargetRef', 'dataSource', 'targetRef']);
+const typed = new Set(['roleRef', 'subjects', 'scaleTargetRef']);
 
+/** Kustomize doesn't know the fields of custom kinds, and leaves them alone. */
 export const renameReferences = (object: ApiObject, renames: Renames): ApiObject =>
-  renames.size === 0 ? object : asObject(renamed(asJson(object), renames, ''));
+  !kinds.some(({ kind }) => kind === object.kind)
+    ? object
+    : asObject(renamed(asJson(object), renames, ''));
 
 function renamed(value: Json, renames: Renames, key: string): Json {
   if (isList(value)) return value.map((item) => renamed(item, renames, key));
+  if (key === 'resourceNames')
+    return renames.get(`ConfigMap/${value}`) ?? renames.get(`Secret/${value}`) ?? value;
   if (!isObject(value)) return value;
 
   const fields = Object.entries(value).map(([name, inner]) => {
@@ -87,15 +124,20 @@ function rank(kind: string): number {
 
 /** krusty's legacy order: by kind, then by group, version and kind, then by namespace and name. */
 export function inLegacyOrder(objects: readonly ApiObject[]): ApiObject[] {
-  const keyOf = (object: ApiObject): string =>
-    [
-      object.apiVersion ?? '',
-      object.kind ?? '',
-      object.metadata?.namespace ?? '',
-      object.metadata?.name ?? '',
-    ].join('~');
+  // A missing group or namespace comes last.
+  const typeOf = ({ apiVersion = '', kind }: ApiObject): string => {
+    const [version, group = '~G'] = String(apiVersion).split('/').reverse();
+    return `${group}_${version}_${kind}`;
+  };
 
-  return [...objects].sort((a, b) => rank(a.kind) - rank(b.kind) || ascending(keyOf(a), keyOf(b)));
+  const nameOf = ({ metadata }: ApiObject) => `${metadata?.namespace ?? '~X'}|${metadata?.name}`;
+
+  return objects.toSorted(
+    (a, b) =>
+      rank(a.kind) - rank(b.kind) ||
+      ascending(typeOf(a), typeOf(b)) ||
+      ascending(nameOf(a), nameOf(b)),
+  );
 }
 
 /**
