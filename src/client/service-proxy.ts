@@ -146,7 +146,14 @@ export class ServiceProxy extends ServiceEndpoints {
     };
 
     try {
-      return yield* client.call({ ...request, headers: { ...request.headers, ...forwarded } });
+      const response = yield* client.call({
+        ...request,
+        headers: { ...request.headers, ...forwarded },
+      });
+
+      // The visitors send `Via`, to tell the app's responses from the controller's own.
+      if (request.headers['via'] === undefined) return response;
+      return { ...response, headers: { ...response.headers, via: '1.1 controller' } };
     } finally {
       client.close();
     }

@@ -19,7 +19,8 @@ import { createEtcd } from '#programs/control-plane/etcd/main.ts';
 import { createGateway } from '#programs/outside/gateway/main.ts';
 import { createWebhookRelay } from '#programs/outside/webhook-relay/main.ts';
 import { makePlan } from '#programs/tools/kubeadm/cluster-configuration.ts';
-import { createTraffic, edgeConfigPath } from '#programs/outside/traffic/main.ts';
+import { edgeConfigPath } from '#programs/outside/traffic/edge.ts';
+import { createTraffic } from '#programs/outside/traffic/main.ts';
 import type { GatewayInbox } from '#wire/external.ts';
 import { WebhookLine } from '#wire/webhook-line.ts';
 import { backupManifest } from './etcd-backup.ts';
@@ -158,7 +159,7 @@ export function assembleCluster(
     programs: [
       ...programs,
       createEtcd((member) => services.add(member)),
-      createTraffic((name) => services.resolve(name)),
+      createTraffic(services),
       createGateway(gateway),
       createWebhookRelay(webhooks),
       ...cloudApi,

@@ -38,7 +38,7 @@ import {
   manifestText,
   type ControlPlaneComponent,
 } from '#programs/tools/kubeadm/manifests.ts';
-import type { EdgeConfig } from '#programs/outside/traffic/main.ts';
+import type { EdgeConfig } from '#programs/outside/traffic/edge.ts';
 import { encodeCertificate, encodePrivateKey } from '#wire/security/tls-handshake.ts';
 import { preloadedImages } from './image-files.ts';
 import {

@@ -42,6 +42,11 @@ export class ServiceDirectory {
     return outcome.kind === 'records' ? outcome.records.map(({ value }) => value) : [];
   }
 
+  find(namespace: string, name: string): Service | undefined {
+    const member = this.newestMember();
+    return member && this.directoryOf(member).service(namespace, name);
+  }
+
   /** After a restore, a stopped member has the higher revision, so running ones come first. */
   private newestMember(): EtcdServer | undefined {
     const all = [...this.members.values()].sort((a, b) => b.store.revision - a.store.revision);

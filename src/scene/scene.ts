@@ -221,7 +221,12 @@ export class Scene {
 
   private startVisits(
     atMs: number,
-    { name: client, target, ratePerSecond }: TrafficEvent & { readonly type: 'traffic.started' },
+    {
+      name: client,
+      target,
+      ratePerSecond,
+      entrance,
+    }: TrafficEvent & { readonly type: 'traffic.started' },
     input: EventId,
   ): void {
     const service = /^\d/.test(target)
@@ -229,6 +234,7 @@ export class Scene {
       : serviceOfTarget(target);
     const isDemo = rankRecords(this.store.records()).isDemo(service);
     this.visits.start(client, { ...service, isDemo }, ratePerSecond, atMs);
+    this.visits.routes.set(client, entrance?.route?.object);
 
     // A change of rate restarts the client, so this compares with the rate before that.
     const { rate = [] } = this.visits.of(client) ?? {};

@@ -4,11 +4,29 @@ import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
 import { defineTexts, withDetails } from '../text.ts';
 
+const entranceSchema = v.strictObject({
+  /** The Service that lets visitors in, as `name.namespace`: the app's or a controller's. Or an IP address. */
+  through: field.name,
+  port: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535)),
+  /** What to ask a controller for. `object` is the Ingress or HTTPRoute, as `Kind/namespace/name`. */
+  route: v.exactOptional(
+    v.strictObject({
+      object: field.name,
+      host: v.exactOptional(field.name),
+      path: field.name,
+      tls: v.boolean(),
+    }),
+  ),
+});
+export type Entrance = v.InferOutput<typeof entranceSchema>;
+
 const schema = v.strictObject({
   do: v.literal('traffic'),
   name: field.name,
   /** A Service as `name.namespace`, or an address. */
   target: field.name,
+  /** Without it, visitors are routed straight to the target's cluster IP. */
+  entrance: v.exactOptional(entranceSchema),
   /** 0 stops the client. */
   ratePerSecond: v.pipe(v.number(), v.minValue(0), v.maxValue(1000)),
   /** For a server that doesn't speak HTTP. A request only has to connect. */
@@ -23,7 +41,7 @@ export const trafficTexts = defineTexts('input', {
 
 export const traffic: ActionKind<typeof schema> = {
   schema,
-  apply(world, { name, target, ratePerSecond, protocol }) {
+  apply(world, { name, target, ratePerSecond, protocol, entrance }) {
     const machine =
       world.machines.find((each) => each.name === 'traffic') ?? world.machine('laptop');
     const process = `traffic/${name}`;
@@ -32,6 +50,7 @@ export const traffic: ActionKind<typeof schema> = {
 
     const args = [`--name=${name}`, `--target=${target}`, `--rate=${ratePerSecond}`];
     if (protocol !== undefined) args.push(`--protocol=${protocol}`);
+    if (entrance !== undefined) args.push(`--entrance=${JSON.stringify(entrance)}`);
     if (ratePerSecond > 0)
       world.spawn(machine.name, { program: 'traffic', name: process, args, privileged: true });
   },

@@ -1,5 +1,6 @@
 // The scene's data: tables of flat records, keyed by id. Reducers write them from traced events
 // only, and they are all that the page reads.
+import type { Entrance } from '#actions/kinds/traffic.ts';
 import type { FaultRule } from '#kernel/world.ts';
 import type { TrafficClass } from '#kernel/host.ts';
 import type { FolderUser } from '#programs/node/kubelet/events.ts';
@@ -222,6 +223,7 @@ export interface TrafficRecord {
   readonly id: string;
   readonly name: string;
   readonly target: string;
+  readonly entrance?: Entrance;
   readonly ratePerSecond: number;
   /** One entry per virtual second for the last two minutes. */
   readonly seconds: readonly {

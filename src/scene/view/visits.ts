@@ -15,6 +15,8 @@ export interface Visited {
 
 export class Visits {
   readonly all: Visited[] = [];
+  /** The Ingress or HTTPRoute through which each client comes in, by the client's name. */
+  readonly routes = new Map<string, string | undefined>();
   private readonly clients = new Map<string, { visited: Visited; ratePerSecond: number }>();
 
   /** What the traffic client with this name visits, or last visited. */

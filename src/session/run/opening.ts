@@ -36,6 +36,7 @@ export function shopRun(seed = 1): Run {
     do: 'traffic',
     name: 'web.shop',
     target: 'web.shop:80',
+    entrance: { through: 'web.shop', port: 80 },
     ratePerSecond: 5,
   } as const;
 

@@ -6,12 +6,25 @@ export interface StatusCount {
   readonly count: number;
 }
 
+/** The app's front door. `actions/kinds/traffic.ts` describes its fields. */
+export interface Entrance {
+  readonly through: string;
+  readonly port: number;
+  readonly route?: {
+    readonly object: string;
+    readonly host?: string;
+    readonly path: string;
+    readonly tls: boolean;
+  };
+}
+
 export type TrafficEvent =
   | {
       readonly type: 'traffic.started';
       readonly name: string;
       readonly target: string;
       readonly ratePerSecond: number;
+      readonly entrance?: Entrance;
     }
   | {
       readonly type: 'traffic.failed';
@@ -44,3 +57,6 @@ export interface AnswerReport {
 
 /** The error of a request that the edge router couldn't send anywhere. */
 export const noHealthyNode = 'no node of the cluster answers its health check';
+
+/** Ends the error of a request that an ingress controller answered itself. */
+export const fromController = 'from the controller';

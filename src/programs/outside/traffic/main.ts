@@ -1,41 +1,29 @@
 // A client outside the cluster that sends requests to a Service at a fixed rate and counts the
-// results. It sits behind an edge router that knows the cluster's Service addresses by route and
-// sends each connection over a node whose kube-proxy answers its health check on port 10256, as
-// cloud load balancers and BGP routers do. Flags: --name=N --target=web.default[:80]|ip:port
-// --rate=R, and --protocol=tcp if a connection is enough. The router's settings are in /etc/edge:
-// EdgeConfig.
+// results. Flags: --name=N --target=web.default[:80]|ip:port --rate=R, --entrance=JSON to come in by
+// the app's front door, and --protocol=tcp if a connection is enough.
+import { definedFields } from '#api/meta/defined-fields.ts';
+import { parseAddress } from '#wire/address.ts';
 import { parseFlags } from '#client/flags.ts';
 import type { PrivilegedHost, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { HttpClient } from '#wire/http/http-client.ts';
-import { noHealthyNode, type AnswerReport, type StatusCount, type TrafficEvent } from './events.ts';
+import { Edge, type Directory } from './edge.ts';
+import {
+  fromController,
+  type AnswerReport,
+  type Entrance,
+  type StatusCount,
+  type TrafficEvent,
+} from './events.ts';
 
-const healthIntervalMs = 1000;
 const requestTimeoutMs = 1000;
-
-/** The edge router's configuration. */
-export interface EdgeConfig {
-  readonly nodes: readonly string[];
-  readonly serviceCidr: string;
-}
-export const edgeConfigPath = '/etc/edge';
-
-/** The IP addresses of a Service's full name. It doesn't depend on the cluster's DNS. */
-export type FindService = (name: string) => readonly string[];
-
-interface Edge {
-  readonly nodes: string[];
-  readonly healthy: Set<string>;
-  turn: number;
-}
 
 interface Client {
   readonly name: string;
   readonly target: string;
   readonly onlyConnects: boolean;
-  readonly cidr: string;
-  readonly findService: FindService;
+  readonly entrance: Entrance | undefined;
 }
 
 interface Tally {
@@ -45,7 +33,7 @@ interface Tally {
   status?: StatusCount;
 }
 
-export const createTraffic = (findService: FindService): Program => ({
+export const createTraffic = (directory: Directory): Program => ({
   name: 'traffic',
   *main(plain, args) {
     const host = plain as PrivilegedHost;
@@ -53,17 +41,23 @@ export const createTraffic = (findService: FindService): Program => ({
     const name = flags.get('name') ?? 'traffic';
     const target = flags.get('target') ?? '';
     const rate = Number(flags.get('rate') ?? '1');
-    const { serviceCidr: cidr } = readConfig(host);
-    const edge: Edge = { nodes: [], healthy: new Set(), turn: 0 };
+    const written = flags.get('entrance');
+    const entrance = written === undefined ? undefined : (JSON.parse(written) as Entrance);
+    const edge = new Edge(host, directory, entrance?.through);
     const client: Client = {
       name,
       target,
       onlyConnects: flags.get('protocol') === 'tcp',
-      cidr,
-      findService,
+      entrance,
     };
-    watchNewNodes(host, edge);
-    host.trace.emit<TrafficEvent>({ type: 'traffic.started', name, target, ratePerSecond: rate });
+    edge.watchNewNodes();
+    host.trace.emit<TrafficEvent>({
+      type: 'traffic.started',
+      name,
+      target,
+      ratePerSecond: rate,
+      ...definedFields({ entrance }),
+    });
 
     let tally: Tally = { ok: 0, failed: 0, totalMs: 0 };
     host.tasks.spawn(
@@ -71,7 +65,7 @@ export const createTraffic = (findService: FindService): Program => ({
       (function* () {
         for (;;) {
           yield* host.clock.sleep(1000);
-          watchNewNodes(host, edge);
+          edge.watchNewNodes();
 
           const { totalMs, ...counts } = tally;
           tally = { ok: 0, failed: 0, totalMs: 0 };
@@ -96,45 +90,6 @@ export const createTraffic = (findService: FindService): Program => ({
     }
   },
 });
-
-const readConfig = ({ disk }: PrivilegedHost): EdgeConfig =>
-  (disk.read(edgeConfigPath) as EdgeConfig | undefined) ?? {
-    nodes: [],
-    serviceCidr: '10.96.0.0/12',
-  };
-
-/** The configuration changes when a worker is added. */
-function watchNewNodes(host: PrivilegedHost, edge: Edge): void {
-  for (const node of readConfig(host).nodes.filter((each) => !edge.nodes.includes(each))) {
-    edge.nodes.push(node);
-    host.tasks.spawn(`health ${node}`, watchNode(host, edge, node));
-  }
-}
-
-function* watchNode(host: PrivilegedHost, edge: Edge, node: string): Task<void> {
-  const client = new HttpClient(host, `${node}:10256`, {
-    family: 'probe',
-    timeoutMs: healthIntervalMs,
-    dialTimeoutMs: healthIntervalMs,
-  });
-
-  for (;;) {
-    let healthy = false;
-    try {
-      healthy = (yield* client.call({ method: 'GET', path: '/healthz' })).status === 200;
-    } catch (error) {
-      if (!(error instanceof NetworkError)) throw error;
-    }
-
-    if (healthy !== edge.healthy.has(node)) {
-      if (healthy) edge.healthy.add(node);
-      else edge.healthy.delete(node);
-      host.trace.emit<TrafficEvent>({ type: 'traffic.edge', node, healthy });
-    }
-
-    yield* host.clock.sleep(healthIntervalMs);
-  }
-}
 
 function* request(
   host: PrivilegedHost,
@@ -163,29 +118,19 @@ function* request(
 function* tryOnce(
   host: PrivilegedHost,
   edge: Edge,
-  { cidr, findService, target, onlyConnects }: Client,
+  client: Client,
 ): Task<{ readonly status: number } | { readonly error: string }> {
-  const nodes = edge.nodes.filter((node) => edge.healthy.has(node));
-  if (nodes.length === 0) return { error: noHealthyNode };
+  const { target, entrance, onlyConnects } = client;
+  const { host: where, port = 80 } = parseAddress(target);
+  const way = entrance ? edge.routeToEntrance(entrance.port) : edge.routeInside(where, port);
+  if ('error' in way) return way;
 
-  const colon = target.lastIndexOf(':');
-  const [where, port] =
-    colon < 0 ? [target, '80'] : [target.slice(0, colon), target.slice(colon + 1)];
-  const isNamed = !/^[\d.]+$/.test(where);
-  const ips = isNamed ? findService(fullServiceName(where)) : [where];
-  if (ips.length === 0) return { error: `lookup ${fullServiceName(where)}: no such host` };
-
-  // A headless Service has its pods' addresses, which are outside the range of Services.
-  const turn = edge.turn++;
-  const via = nodes[turn % nodes.length] as string;
-  const destinations = isNamed ? [cidr, ...ips.map((ip) => `${ip}/32`)] : [cidr];
-  host.os.setRoutes(
-    'edge',
-    destinations.map((destination) => ({ destination, via, owner: 'edge' })),
-  );
-
-  const address = `${ips[turn % ips.length]}:${port}`;
-  const client = new HttpClient(host, address, {
+  const { address } = way;
+  const route = entrance?.route;
+  const serverName = route?.host ?? entrance?.through ?? '';
+  const http = new HttpClient(host, address, {
+    // Visitors accept any certificate, because no public authority exists here.
+    ...(route?.tls && { tls: {}, serverName }),
     family: 'data',
     timeoutMs: requestTimeoutMs,
     dialTimeoutMs: requestTimeoutMs,
@@ -197,23 +142,24 @@ function* tryOnce(
       return { status: 200 };
     }
 
-    const { status } = yield* client.call({
+    const { status, headers } = yield* http.call({
       method: 'GET',
-      path: '/',
-      headers: { 'user-agent': 'traffic' },
+      path: route?.path ?? '/',
+      headers: { 'user-agent': 'traffic', ...(route && { host: serverName, via: '1.1 edge' }) },
     });
+    if (status >= 500) return { error: `HTTP status ${status}` };
 
-    return status < 500 ? { status } : { error: `HTTP status ${status}` };
+    // A proxy adds `Via` to what it has forwarded. Any other response is the controller's own.
+    if (!entrance || !route || headers['via'] !== undefined) return { status };
+    if (route.tls || !headers['location']?.startsWith('https:'))
+      return { error: `HTTP status ${status} ${fromController}` };
+
+    const secure = { ...entrance, port: 443, route: { ...route, tls: true } };
+    return yield* tryOnce(host, edge, { ...client, entrance: secure });
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
     return { error: error.message };
   } finally {
-    client.close();
+    http.close();
   }
-}
-
-function fullServiceName(name: string): string {
-  if (name.endsWith('.cluster.local')) return name;
-  if (name.includes('.svc')) return `${name}.cluster.local`;
-  return `${name.includes('.') ? name : `${name}.default`}.svc.cluster.local`;
 }

@@ -231,6 +231,7 @@ export function reduceTraffic(context: ReducerContext, event: TraceEvent): void 
         name: data.name,
         target: data.target,
         ratePerSecond: data.ratePerSecond,
+        ...(data.entrance && { entrance: data.entrance }),
         seconds: before?.table === 'traffic' ? before.seconds : [],
       });
       break;
@@ -245,6 +246,7 @@ export function reduceTraffic(context: ReducerContext, event: TraceEvent): void 
         name: data.name,
         target: data.target,
         ratePerSecond: data.ratePerSecond,
+        ...(before?.table === 'traffic' && before.entrance && { entrance: before.entrance }),
         // The store's log retains hours' worth of these arrays. Unlike a spread, `concat` allocates
         // no spare capacity.
         seconds: seconds.concat({

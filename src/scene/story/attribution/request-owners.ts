@@ -6,10 +6,11 @@ import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
 import { matchesLabelSelector } from '#api/meta/labels.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { KernelEvent, Place } from '#kernel/world.ts';
-import { noHealthyNode } from '#programs/outside/traffic/events.ts';
+import { fromController, noHealthyNode } from '#programs/outside/traffic/events.ts';
 import type { WorkloadEvent } from '#programs/workloads/events.ts';
 import { routerOf, type FailedCall } from '../../causes/failed-requests.ts';
 import { affectsLink, cutOffBy } from '../../history/network-rules.ts';
+import { sameData } from '../../history/diff.ts';
 import { isProcessFault, type FaultLog, type LoggedFault } from '../../history/fault-log.ts';
 import { isSystemNamespace } from '../../view/application.ts';
 import { refOf, type Ref } from '../../view/catalog.ts';
@@ -23,6 +24,8 @@ import { longestRequestMs } from '../../history/request-counts.ts';
 export interface LostRequest {
   /** The Service that it was sent to. */
   readonly entrance: Ref;
+  /** The Ingress or HTTPRoute that was to take it there. */
+  readonly route?: Ref | undefined;
   readonly sentMs: number;
   readonly error: string;
   readonly call: FailedCall | undefined;
@@ -125,6 +128,8 @@ export class RequestOwners {
   private readonly deletions = new Map<string, TimedInput>();
   /** Each ref, IP and address that a Service has ever had. */
   private readonly serviceAddresses = new Map<string, true>();
+  /** The latest change to each Ingress or HTTPRoute, apart from its status. */
+  private readonly routeWrites = new Map<Ref, TimedInput>();
   private policyWrites: readonly PolicyWrite[] = [];
   private readonly failedLookups = new Map<string, { name: string; atMs: number }>();
   /** The last increase of each visited Service's rate, and the last decrease. */
@@ -258,7 +263,8 @@ export class RequestOwners {
 
   private ownerAtEnd(request: LostRequest): TimedInput | undefined {
     const { call, entrance, sentMs, error } = request;
-    if (error === noHealthyNode) return this.lastEntryClosedBy;
+    if (error === noHealthyNode) return this.lastEntryClosedBy ?? this.emptiedBy(entrance);
+    if (error.endsWith(fromController)) return this.routeWrites.get(request.route ?? '');
     if (call === undefined) return this.deletions.get(entrance);
 
     const endpoints = this.services.get(serviceOf(call));
@@ -308,6 +314,20 @@ export class RequestOwners {
     );
 
     return (endpoints.reducedBy = startOf(fault) ?? reducedBy);
+  }
+
+  private emptiedBy(service: Ref): TimedInput | undefined {
+    const endpoints = this.services.get(service);
+    return endpoints?.isEmpty ? this.ownerOfEmpty(endpoints) : undefined;
+  }
+
+  /** An ingress controller answers for a Service without endpoints. */
+  private ownerAtController({ entrance, route }: LostRequest): TimedInput | undefined {
+    if (route !== undefined) return this.deletions.get(entrance) ?? this.emptiedBy(entrance);
+
+    const routed = this.sources.routedServices().map((service) => this.services.get(service));
+    const [empty, ...others] = routed.filter((each) => each?.isEmpty);
+    return others.length === 0 ? empty?.reducedBy : undefined;
   }
 
   /** No rule led the call to a pod. */
@@ -382,9 +402,10 @@ export class RequestOwners {
   }
 
   /** The pod runs, and yet it refused the call or answered with an error. */
-  private ownerAtPod(backend: Backend, { call, sentMs }: LostRequest): TimedInput | undefined {
+  private ownerAtPod(backend: Backend, request: LostRequest): TimedInput | undefined {
+    const { call, sentMs } = request;
     const { pod, template } = backend;
-    const { listenersOf, routedServices } = this.sources;
+    const { listenersOf } = this.sources;
     const { namespace = '' } = pod.metadata;
     const ip = call?.address.host ?? '';
 
@@ -396,12 +417,7 @@ export class RequestOwners {
     if (lookup !== undefined && lookup.atMs >= sentMs)
       return this.ownerOfName(backend, lookup.name);
 
-    // An ingress controller answers for a Service without endpoints.
-    if (isSystemNamespace(namespace)) {
-      const routed = routedServices().map((service) => this.services.get(service));
-      const [empty, ...others] = routed.filter((each) => each?.isEmpty);
-      return others.length === 0 ? empty?.reducedBy : undefined;
-    }
+    if (isSystemNamespace(namespace)) return this.ownerAtController(request);
 
     if (call === undefined || !/^(http|no-response|closed-port)$/.test(call.failure.kind))
       return undefined;
@@ -628,6 +644,9 @@ export class RequestOwners {
         return this.noteDeletions(timedInput, write);
       case 'EndpointSlice':
         return this.noteEndpoints(timedInput, write);
+      case 'Ingress':
+      case 'HTTPRoute':
+        return this.noteRoute(timedInput, write);
       case 'NetworkPolicy':
         return this.notePolicy(timedInput, write);
       default:
@@ -726,6 +745,14 @@ export class RequestOwners {
     });
 
     return overload ?? this.changes.blame(pod, timedInput.atMs, template);
+  }
+
+  private noteRoute(timedInput: TimedInput, { object: ref = '', data }: Effect<'write'>): void {
+    const [was, is] = [data.before, data.object].map((each) => [
+      each?.metadata.generation,
+      each?.metadata.annotations,
+    ]);
+    if (data.isGone || !sameData(was, is)) remember(this.routeWrites, ref, timedInput);
   }
 
   private notePolicy(timedInput: TimedInput, write: Effect<'write'>): void {

@@ -628,7 +628,8 @@ export class EffectLog {
     call: FailedCall | undefined,
   ): EventId {
     const { namespace = '', name: service = '' } = this.stores.visits.of(name) ?? {};
-    const request = { entrance: refOf('Service', namespace, service), sentMs, error, call };
+    const route = this.stores.visits.routes.get(name);
+    const request = { entrance: refOf('Service', namespace, service), route, sentMs, error, call };
     const owner = this.owners.ownerOf(request);
     this.traffic.noteFailure(name, { ...request, owner });
     return owner;
