@@ -26,21 +26,28 @@ export default function Annotator({ file, texts }: Props) {
   const uploaded = useFiles((state) => state.uploaded);
   const isManifest = file.project?.kind === 'manifest';
 
-  const marks = useFoundMarks(file);
-  usePlan(marks.objects, isManifest);
-  useEffect(() => {
-    page.part(MarksStore).show(marks);
-    return () => page.part(MarksStore).show(noMarks);
-  }, [page, marks]);
-
   const byName = Object.fromEntries(Object.entries(texts).map(([at, each]) => [nameOf(at), each]));
   const fileSet = isManifest ? fileSetOf(nameOf(file.path), byName, uploaded) : {};
   const files = Object.keys(fileSet).length;
+  const isUploadNew = useFiles((state) => state.isUploadNew);
+  const awaitsApplyAll = files > 1 && isUploadNew && uploaded.includes(nameOf(file.path));
+
+  const marks = useFoundMarks(file);
+  usePlan(marks.objects, isManifest);
+  useEffect(() => {
+    page.part(MarksStore).show({ ...marks, awaitsApplyAll });
+    return () => page.part(MarksStore).show(noMarks);
+  }, [page, marks, awaitsApplyAll]);
+
   if (files < 2) return null;
 
   return (
     <div className={css.foot}>
-      <Button onClick={() => page.errors.catch(applyAll(page, fileSet))} data-apply-all>
+      <Button
+        kind={awaitsApplyAll ? 'primary' : 'plain'}
+        onClick={() => page.errors.catch(applyAll(page, fileSet))}
+        data-apply-all
+      >
         {say(deskLabels['files.applyAll']({ files }))}
       </Button>
     </div>

@@ -12,6 +12,7 @@ import type { Page } from '../../store/page.ts';
 import { showPanel } from '../../store/frame/show-panel.ts';
 import { useFiles, useLesson, usePage, useView } from '../../store/use-page.ts';
 import { sendFile } from './apply.ts';
+import { useMarks } from './marks-store.ts';
 import { useOpenFile, type OpenFile } from './open-file.ts';
 import { ExamplesMenu } from './ExamplesMenu.tsx';
 import { deskLabels } from '../../labels/desk.ts';
@@ -156,6 +157,7 @@ export function FileButtons({ isQuiet = false }: { readonly isQuiet?: boolean })
   const page = usePage();
   const say = useSay();
   const { path, isEdited } = useOpenFile().file;
+  const { awaitsApplyAll } = useMarks(path);
   const isFreePlay = useLesson(({ phase }) => phase === 'list') && page.can.showActivity;
   const hasMoreTabs = useView(({ hasCloseUp, selected }) => hasCloseUp || selected !== undefined);
   const isListed = useFiles((files) => files.isListed);
@@ -175,7 +177,7 @@ export function FileButtons({ isQuiet = false }: { readonly isQuiet?: boolean })
       {!isEdited && !isListed && isFreePlay && !hasMoreTabs && (
         <ExamplesMenu kind="quiet" className={css.examples} />
       )}
-      <ApplyButton kind={isQuiet ? 'plain' : 'primary'}>
+      <ApplyButton kind={isQuiet || awaitsApplyAll ? 'plain' : 'primary'}>
         {say(panelsLabels['editor.apply']())}
       </ApplyButton>
     </div>

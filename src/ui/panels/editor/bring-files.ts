@@ -90,7 +90,7 @@ async function bring(page: Page, list: () => Promise<readonly Incoming[]>): Prom
       .map(({ name }) => name)
       .toSorted()
       .toSorted((a, b) => depthOf(a) - depthOf(b));
-    const first = [/(kustomization|values)\.ya?ml$/, /\.ya?ml$/, /./]
+    const first = [/(^|\/)(kustomization|values)\.ya?ml$/, /\.ya?ml$/, /./]
       .map((pattern) => names.find((name) => pattern.test(name)))
       .find(Boolean);
     if (first !== undefined) page.files.open(pathOf(first));

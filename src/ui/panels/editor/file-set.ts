@@ -14,6 +14,10 @@ type Files = Readonly<Record<string, string>>;
 const looksLikeManifest = (text: string): boolean =>
   /\bapiVersion["']?\s*:/.test(text) && /\bkind["']?\s*:/.test(text) && !isToolConfig(text);
 
+/** The values for someone else's chart may have whole manifests inside them. */
+const isValues = (name: string, text: string): boolean =>
+  /values[^/]*\.ya?ml$/.test(name) && !/^kind:/m.test(text);
+
 /**
  * The plain manifests in the same top-level folder as `name`. A file that is in no folder belongs
  * with those that were `uploaded` with it. Kustomizations and charts have their own commands.
@@ -29,7 +33,10 @@ export function fileSetOf(name: string, files: Files, uploaded: readonly string[
   return Object.fromEntries(
     Object.entries(files).filter(
       ([other, text]) =>
-        belongs(other) && looksLikeManifest(text) && projectOf(other, names)?.kind === 'manifest',
+        belongs(other) &&
+        looksLikeManifest(text) &&
+        !isValues(other, text) &&
+        projectOf(other, names)?.kind === 'manifest',
     ),
   );
 }

@@ -38,6 +38,8 @@ export interface Marks {
   readonly related: readonly number[];
   /** The lines that differ from the stored object. */
   readonly differing: readonly number[];
+  /** Whether Apply all is the main button, because the file's folder hasn't been applied yet. */
+  readonly awaitsApplyAll?: boolean;
 }
 
 export const noMarks: Marks = { path: '', objects: [], notes: [], related: [], differing: [] };
@@ -48,7 +50,7 @@ export class MarksStore extends Store<Marks> {
   }
 
   show(marks: Marks): void {
-    this.setState(marks);
+    this.setState({ awaitsApplyAll: false, ...marks });
   }
 }
 

@@ -25,6 +25,8 @@ export interface FilesState {
   readonly isListed: boolean;
   /** The names of the files in the latest upload, which can be applied together. */
   readonly uploaded: readonly string[];
+  /** Whether that upload still waits for Apply all. */
+  readonly isUploadNew: boolean;
   /** Where the editor puts its cursor next. */
   readonly reveal: { readonly line: number; readonly column: number } | undefined;
 }
@@ -81,6 +83,7 @@ export class FilesStore extends Store<FilesState> {
       opened: [],
       chosen: undefined,
       uploaded: [],
+      isUploadNew: false,
       reveal: undefined,
     });
     this.drafts = drafts;
@@ -140,7 +143,11 @@ export class FilesStore extends Store<FilesState> {
   }
 
   noteUploaded(names: readonly string[]): void {
-    this.setState({ uploaded: names });
+    this.setState({ uploaded: names, isUploadNew: true });
+  }
+
+  noteUploadApplied(): void {
+    this.setState({ isUploadNew: false });
   }
 
   showList(): void {
