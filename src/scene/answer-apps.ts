@@ -9,6 +9,8 @@ import { deriveGraph } from './apps/derive-graph.ts';
 import type { AppGraph } from './apps/graph.ts';
 import { planGraph } from './apps/plan.ts';
 import type { MapDetails, MapQuestion } from './map/details.ts';
+import { findAdditions, type Additions } from './diagnosis/additions.ts';
+import { sitesOf, type Site } from './view/sites.ts';
 import mapCode from './map.deferred.ts';
 
 /** The options of a request for the application's picture. */
@@ -24,6 +26,8 @@ export interface AppsQuestion {
 
 /** The picture of all applications at one moment, with their problems. It is plain data. */
 export interface Apps extends AppGraph, Diagnosis {
+  readonly sites: readonly Site[];
+  readonly additions: Additions;
   readonly map?: MapDetails | undefined;
 }
 
@@ -32,9 +36,12 @@ export interface Apps extends AppGraph, Diagnosis {
  * cluster as it is.
  */
 export function answerApps(app: Application, { plan = [], map }: AppsQuestion): Apps {
+  const diagnosis = diagnose(app);
   return {
     ...(tryPlan(app, plan) ?? deriveGraph(app)),
-    ...diagnose(app),
+    ...diagnosis,
+    sites: sitesOf(app),
+    additions: findAdditions(app, diagnosis.problems),
     map: map && mapCode().describeMap(app, map),
   };
 }

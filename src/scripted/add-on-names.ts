@@ -1,15 +1,18 @@
 // In a step's `input`, `{add-ons: [metrics]}` stands for those add-ons' manifests, which are
 // hundreds of lines long.
-import { addOns, type AddOn } from '#api/add-ons/add-ons.ts';
+import { addOns } from '#api/add-ons/add-ons.ts';
+import { ingressOnFreePorts } from '#api/add-ons/ingress.ts';
 
 const key = 'add-ons';
 const separator = '---\n';
-const names = Object.keys(addOns) as AddOn[];
+const manifests = new Map([
+  ...Object.entries(addOns).map(([name, { manifest }]) => [name, manifest] as const),
+  ['ingress-on-free-ports', ingressOnFreePorts],
+]);
 
 /** The add-ons whose manifests make up the whole text. Undefined if it has anything else. */
-function addOnsIn(text: string): readonly AddOn[] | undefined {
-  for (const name of names) {
-    const { manifest } = addOns[name];
+function addOnsIn(text: string): readonly string[] | undefined {
+  for (const [name, manifest] of manifests) {
     if (text === manifest) return [name];
     if (!text.startsWith(manifest + separator)) continue;
 
@@ -28,9 +31,9 @@ export const withAddOnNames = (input: object): unknown =>
 
 /** An unknown name is left as it is, for the input's schema to refuse. */
 export const withAddOnManifests = (input: unknown): unknown =>
-  JSON.parse(JSON.stringify(input ?? null), (_, value: Record<string, AddOn[]> | null) => {
+  JSON.parse(JSON.stringify(input ?? null), (_, value: Record<string, string[]> | null) => {
     const wanted = value?.[key];
-    if (!Array.isArray(wanted) || !wanted.every((name) => names.includes(name))) return value;
+    if (!Array.isArray(wanted) || !wanted.every((name) => manifests.has(name))) return value;
 
-    return wanted.map((name) => addOns[name].manifest).join(separator);
+    return wanted.map((name) => manifests.get(name)).join(separator);
   });

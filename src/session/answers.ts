@@ -27,7 +27,7 @@ import type { YamlProblem } from './yaml/yaml-check.ts';
 import type { Offer } from './yaml/yaml-completion.ts';
 import type { FieldHelp } from './yaml/yaml-help.ts';
 import type { CloseUp } from '#scene/closeups/close-up.ts';
-import type { AddOn } from '#api/add-ons/add-ons.ts';
+import type { Additions } from '#scene/diagnosis/additions.ts';
 import type { TimelineModel } from '#scene/timeline/model.ts';
 
 /** One version of a key in etcd. The value of a deleted key is null. */
@@ -96,7 +96,7 @@ export interface Answers {
   readonly presets: readonly string[];
   readonly trial: TrialOutcome;
   readonly 'try-repair': RepairOutcome;
-  readonly 'missing-add-ons': readonly AddOn[];
+  readonly additions: Additions;
 }
 
 export type Answer<Q extends Query> = Answers[Q['query']];

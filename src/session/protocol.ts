@@ -383,7 +383,7 @@ export type Query =
   /** Tries a repair in a separate world. As with `trial`, the result takes a while. */
   | { readonly query: 'try-repair'; readonly trial: RepairTrial }
   /** The add-ons that the stored objects need, no matter how recently the objects were created. */
-  | { readonly query: 'missing-add-ons' };
+  | { readonly query: 'additions' };
 
 /**
  * Replays `run` up to `untilMs`, and tries the usual repair of the problem with this rule and

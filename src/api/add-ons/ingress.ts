@@ -82,3 +82,8 @@ spec:
     - {name: http, port: 80, nodePort: 30080}
     - {name: https, port: 443, nodePort: 30443}
 `;
+
+/** The API server chooses the node ports, which leaves the popular ones to the user. */
+export const ingressOnFreePorts = ingress
+  .replace('port 30080', 'a port')
+  .replaceAll(/, nodePort: \d+/g, '');

@@ -1,5 +1,15 @@
 // The manifests of MetalLB.
 
+export const addressPool = `apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata:
+  name: nodes
+  namespace: metallb-system
+spec:
+  addresses: [192.168.1.240-192.168.1.250]
+---
+`;
+
 export const loadBalancer = `# A small MetalLB that gives Services of type LoadBalancer an address of the nodes' network.
 apiVersion: v1
 kind: Namespace
@@ -73,15 +83,7 @@ spec:
             - name: METALLB_NODE_NAME
               valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
 ---
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata:
-  name: nodes
-  namespace: metallb-system
-spec:
-  addresses: [192.168.1.240-192.168.1.250]
----
-apiVersion: metallb.io/v1beta1
+${addressPool}apiVersion: metallb.io/v1beta1
 kind: L2Advertisement
 metadata:
   name: nodes

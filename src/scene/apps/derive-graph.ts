@@ -286,10 +286,11 @@ class GraphBuilder {
         ...pill('visitors', '', String(client.ratePerSecond)),
       });
       this.count(ref, client);
-      this.count(
-        this.wireTo({ ref, namespace }, refOf('Service', namespace, name), 'route'),
-        client,
-      );
+
+      const { entrance } =
+        app.infrastructure.traffic.find((each) => each.name === client.name) ?? {};
+      const door = entrance?.route?.object ?? refOf('Service', namespace, name);
+      this.count(this.wireTo({ ref, namespace }, door, 'route'), client);
     }
 
     for (const call of calls) {

@@ -36,6 +36,8 @@ import { autoscalerWithoutTarget } from './rules/workloads/autoscaler-without-ta
 import { balancerWithoutAddress } from './rules/network/balancer-without-address.ts';
 import { budgetAllowsNothing } from './rules/workloads/budget-allows-nothing.ts';
 import { callDropped } from './rules/network/call-dropped.ts';
+import { entranceFails } from './rules/network/entrance-fails.ts';
+import { placeholder } from './rules/configuration/placeholder.ts';
 import { callsFail } from './rules/network/calls-fail.ts';
 import { cannotStart } from './rules/containers/cannot-start.ts';
 import { claimDegraded } from './rules/storage/claim-degraded.ts';
@@ -148,6 +150,7 @@ export const rules: readonly Rule[] = [
   rolloutPaused,
   ingressWithoutController,
   tlsMissesHost,
+  entranceFails,
   autoscalerWithoutTarget,
   autoscalerWithoutMetrics,
   autoscalerWithoutRequests,
@@ -162,6 +165,7 @@ export const rules: readonly Rule[] = [
   unknownHost,
   notSimulated,
   notJudged,
+  placeholder,
   settingsIgnored,
   otherOutages,
   // These start from an observed failure, and report whatever the rules above left unexplained.

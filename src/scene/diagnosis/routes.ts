@@ -80,6 +80,17 @@ export function dependenciesOf(app: Application, start: Entry<Service>): Readonl
   return refs;
 }
 
+/** The route and the controller that a target's visitors pass on their way in. */
+export function entranceOf(app: Application, target: string): readonly Ref[] {
+  return app.infrastructure.traffic.flatMap(({ entrance, ...client }) => {
+    if (client.target !== target || entrance?.route === undefined) return [];
+
+    const service = app.serviceNamed(entrance.through);
+    const controller = service === undefined ? [] : [service, ...app.selectedBy(service)];
+    return [entrance.route.object, ...controller.map(({ ref }) => ref)];
+  });
+}
+
 /** Whether the cluster itself has a fault, which can make any request or pod fail. */
 export const hasClusterFault = (findings: readonly Finding[]): boolean =>
   findings.some(

@@ -33,6 +33,8 @@ it('leaves no rule untried', () => {
     'data-left-behind',
     'overloaded',
   );
+  // test/cluster/front-door.test.ts has these.
+  tried.push('entrance-fails', 'placeholder');
   expect(rules.map(({ name }) => name).filter((name) => !tried.includes(name))).toEqual([]);
 });
 

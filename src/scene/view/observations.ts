@@ -580,8 +580,17 @@ export class Observations {
       const { isFromComponent } = connection;
       this.noteResult(connection, atMs, { stage: 'status', error, isFromComponent });
       connection.awaitsResponse = false;
-      // Visitors only request `/`, and count any status below 500 as a success.
-      if (connection.request !== undefined && !to.process.startsWith('traffic/')) {
+
+      // Visitors count the app's own statuses themselves. Those that name a host ask a controller.
+      const isVisitor = to.process.startsWith('traffic/');
+      const isError = isVisitor
+        ? routing !== undefined && routing.reason !== 'backend'
+        : status >= 400;
+
+      if (
+        connection.request !== undefined &&
+        (!isVisitor || 'host' in connection.request.headers)
+      ) {
         const {
           source: client,
           remote: address,
@@ -597,7 +606,7 @@ export class Observations {
           path,
           routing,
           apiMessage: apiMessageOf(frame.response.body),
-          error: status >= 400 ? String(status) : '',
+          error: isError ? String(status) : '',
         };
         this.httpErrors.note(`${client} ${host}${path}`, atMs, result);
         this.noteLast({ step: 'response', ...result }, atMs);

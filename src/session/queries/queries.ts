@@ -13,6 +13,7 @@ import {
   findSkippedSteps,
   findStandInImages,
 } from '#scene/diagnosis/rules/configuration/not-judged.ts';
+import { findAdditions } from '#scene/diagnosis/additions.ts';
 import { findProblems } from '#scene/diagnosis/find-problems.ts';
 import { parseKey, type Stored } from '#scene/history/reducers/stored-object.ts';
 import type { KeyEntry } from '#scene/history/key-store.ts';
@@ -82,9 +83,10 @@ const answerers: Answerers = {
     const shown = { fromMs: openingMs(run.preset, run.nodes), toMs: nowMs };
     return timelineCode().buildTimeline(scene, shown, question);
   },
-  'missing-add-ons': ({ scene, nowMs }) => [
-    ...new Set(findProblems(scene.applicationAt(nowMs), 0).flatMap(({ install }) => install ?? [])),
-  ],
+  additions: ({ scene, nowMs }) => {
+    const app = scene.applicationAt(nowMs);
+    return findAdditions(app, findProblems(app, 0));
+  },
   access: ({ scene, nowMs }, { of }, atMs) =>
     answerAccess(scene.applicationAt(Math.min(atMs, nowMs)), of),
   focus: ({ scene, nowMs }, { of }) => scene.focusOf(of, nowMs),

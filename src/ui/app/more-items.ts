@@ -11,7 +11,7 @@ import type { Dialog } from '../store/frame/view-store.ts';
 import type { Page } from '../store/page.ts';
 import { speedText } from '../i18n/format.ts';
 import { say } from '../i18n/say.ts';
-import { firstService, followRequest } from '../store/commands/requests.ts';
+import { followRequest } from '../store/commands/requests.ts';
 import { texts } from './frame/texts.ts';
 import { appsLabels } from '../labels/apps.ts';
 import { pageLabels } from '../labels/page.ts';
@@ -44,7 +44,7 @@ export async function leaveAndStartOver(page: Page): Promise<void> {
 function exploringItems(page: Page, isPhone: boolean): MenuItems {
   if (isWithoutPicture(page.lesson.state)) return [];
 
-  const service = firstService(page.apps.state.spaces);
+  const service = page.apps.state.sites[0]?.service;
   return [
     service !== undefined && {
       label: say(appsLabels['card.follow']()),

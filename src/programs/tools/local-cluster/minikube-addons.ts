@@ -1,5 +1,5 @@
 // The add-ons that courses enable, as manifests for kubectl.
-import { ingress } from '#api/add-ons/ingress.ts';
+import { ingressOnFreePorts } from '#api/add-ons/ingress.ts';
 import { loadBalancer, loadBalancerKinds } from '#api/add-ons/load-balancer.ts';
 import { metrics } from '#api/add-ons/metrics.ts';
 import { storage } from '#api/add-ons/storage.ts';
@@ -11,13 +11,12 @@ const hostPorts = '[{containerPort: 80, hostPort: 80}, {containerPort: 443, host
  * leaves the usual node ports free for the user.
  */
 const ingressOn = (node: string, ip: string): string =>
-  ingress
+  ingressOnFreePorts
     .replace(/^( +)serviceAccountName: .*/m, `$&\n$1nodeName: ${node}`)
     .replace(
       /^( +)args: (.*), --publish-service=.*\]/m,
       `$1ports: ${hostPorts}\n$1args: $2, --publish-status-address=${ip}]`,
-    )
-    .replaceAll(/, nodePort: \d+/g, '');
+    );
 
 export interface Addon {
   readonly manifest: (node: string, ip: string) => string;

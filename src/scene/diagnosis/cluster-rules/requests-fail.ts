@@ -6,7 +6,7 @@ import { findConnectionCause } from '../../causes/connection.ts';
 import { describeConnection } from '../connections.ts';
 import { describeLost } from '../lost-requests.ts';
 import { describe, partOfCluster, type Rule } from '../problem.ts';
-import { concerns, dependenciesOf, hasClusterFault, lastingMs } from '../routes.ts';
+import { concerns, dependenciesOf, entranceOf, hasClusterFault, lastingMs } from '../routes.ts';
 import { recentResults } from '../visitors.ts';
 import { ofClosedPort, ofStoppedCall } from '../../settings/services.ts';
 import type { Setting } from '../../settings/setting.ts';
@@ -44,12 +44,17 @@ export const requestsFail: Rule = {
   *find(app, earlier) {
     if (hasClusterFault(earlier)) return;
 
-    const causes = earlier.filter(({ level }) => level === 'broken');
+    // A stand-in's closed port is only a warning, but it's still why the requests fail.
+    const causes = earlier.filter(
+      ({ level, field }) =>
+        level === 'broken' || (level === 'warning' && field?.includes('targetPort')),
+    );
     for (const { target, seconds } of recentResults(app, lastingMs)) {
       if (seconds.filter(({ failed }) => failed > 0).length < lastingMs / 1000 - 3) continue;
 
       const service = app.serviceNamed(target);
-      const path = service && dependenciesOf(app, service);
+      const path =
+        service && new Set([...dependenciesOf(app, service), ...entranceOf(app, target)]);
       if (causes.some((cause) => path === undefined || concerns(cause, path))) continue;
 
       const error = app.observed.visitors.find((each) => each.target === target)?.error ?? '';

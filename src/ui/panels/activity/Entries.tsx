@@ -179,6 +179,10 @@ function mergeActions(actions: readonly Sentence[]): readonly Sentence[] {
 function Title({ entry: { file, line, actions } }: { readonly entry: Entry }) {
   const say = useSay();
   if (file !== undefined) return <b>{say(texts.applied({ file }))}</b>;
+
+  // The line of Apply all would fill the pane.
+  if (/^kubectl apply( -f \S+){3,}$/.test(line))
+    return <b title={line}>{say(texts.appliedAll({ count: line.split(' -f ').length - 1 }))}</b>;
   if (line === '') return <b>{mergeActions(actions).map(say).join(' ').replace(/\.$/, '')}</b>;
 
   const start = line.slice(0, maxLineLength).split('\n')[0];

@@ -2,14 +2,20 @@
 import { useEffect, useState } from 'react';
 import type { Entry } from '#session/protocol.ts';
 import { useSay } from '../../i18n/say.ts';
-import { AddedAddOns } from '../../pictures/problems/AddOnOffer.tsx';
+import { AddedAddOns, AddOnOffer } from '../../pictures/problems/AddOnOffer.tsx';
 import { takeOffer } from '../../store/commands/actions.ts';
+import { isApplyLine } from '../../store/commands/add-ons.ts';
 import { pathOf } from '../../store/files/files-store.ts';
 import { showPanel } from '../../store/frame/show-panel.ts';
 import { useShownProblems } from '../../store/picture/shown-problems.ts';
 import { useActivity, useApps, useLesson, usePage, useScene } from '../../store/use-page.ts';
 import { useMarks } from '../editor/marks-store.ts';
-import { harderFailure, isOnlyMasterOff, unvisitedService } from '../story/first-offer.ts';
+import {
+  harderFailure,
+  isOnlyMasterOff,
+  siteToOpen,
+  unvisitedService,
+} from '../story/first-offer.ts';
 import { useFirstStep } from '../story/use-first-step.ts';
 import { texts } from './texts.ts';
 import css from './activity.module.css';
@@ -30,6 +36,7 @@ export function Links({ entry, isCaughtUp }: LinksProps) {
   // A lesson has its own way forward.
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
   const hasAdded = useApps(({ addedBy }) => addedBy === entry.root);
+  const hasPlaceholders = useApps(({ additions }) => additions.placeholders.length > 0);
   if (!isNewest || isInLesson) return null;
 
   const isOver = isCaughtUp && entry.end !== undefined;
@@ -37,6 +44,8 @@ export function Links({ entry, isCaughtUp }: LinksProps) {
 
   return (
     <div className={css.links}>
+      {isApplyLine(entry.line) && <OpenApp entry={entry} />}
+      {isApplyLine(entry.line) && hasPlaceholders && <AddOnOffer isLink />}
       {entry.file !== undefined && entry.result?.tone !== 'good' && <GoToLine file={entry.file} />}
       {isOver && entry.line !== '' && entry.result?.tone === 'bad' && <Evidence />}
       <ShowOnMap entry={entry} />
@@ -56,13 +65,34 @@ function isOnFirstPath(entry: Entry): boolean {
   return startsVisitors(entry) || /^kubectl expose deployment.hello /.test(line);
 }
 
+/** Opens the applied app at its front door. */
+function OpenApp({ entry: { atMs } }: { readonly entry: Entry }) {
+  const page = usePage();
+  const say = useSay();
+  const sites = useApps((apps) => apps.sites);
+  const site = useScene((scene) => siteToOpen(scene, sites, atMs));
+  const first = useFirstStep();
+  // The first visit has its own suggestions.
+  if (site === undefined || (first && site.service === 'Service/default/hello')) return null;
+
+  const open = async () =>
+    (await import('../../store/commands/browser-requests.ts')).openSite(page, site.address);
+
+  return (
+    <button type="button" onClick={() => page.errors.catch(open())} data-open-app>
+      {say(texts.openApp({ name: site.entrance?.route?.host ?? parseRef(site.service).name }))}
+    </button>
+  );
+}
+
 /** While a fault lasts: the next failure to try, or visitors that would show what this one costs. */
 function AfterFault({ entry: { remedy } }: { readonly entry: Entry }) {
   const page = usePage();
   const say = useSay();
   const machine = remedy?.command.do === 'power' ? remedy.command.machine : '';
   const isFirstMaster = useScene((scene) => isOnlyMasterOff(scene, machine));
-  const service = useScene(unvisitedService);
+  const sites = useApps((apps) => apps.sites);
+  const service = useScene((scene) => unvisitedService(scene, sites));
   const first = useFirstStep();
   const canWrite = useApps(({ health }) => health?.changes === 'work');
 

@@ -21,6 +21,8 @@ export const texts = defineTexts('activity', {
   gone: 'The history of this entry is no longer available.',
   goToLine: 'Go to line {{line}}',
   secondMaster: 'Power off another',
+  appliedAll: 'You applied {{count}} files',
+  openApp: 'Open {{name}} in the Browser',
   sendVisitors: 'Send visitors to {{name}}',
   output: 'Full output',
   problems: 'See Problems',

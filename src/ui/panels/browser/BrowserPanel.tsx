@@ -11,21 +11,19 @@ import { sanitizeHtml } from './sanitize-html.ts';
 import {
   followSite,
   lastVisit,
-  nodeAddress,
   openSite,
-  siteQuery,
   type Visit,
 } from '../../store/commands/browser-requests.ts';
-import { sitesOf, type Site } from '../../store/commands/sites.ts';
+import { parseRef } from '#scene/view/catalog.ts';
+import type { Site } from '#scene/view/sites.ts';
 import { VisitorsControl } from './VisitorsControl.tsx';
 import { useFirstStep } from '../story/use-first-step.ts';
 import { isWide } from '../../design/wide.ts';
 import { Marked } from '../../design/Marked.tsx';
-import { useRun, useScene, useTerminal, usePage } from '../../store/use-page.ts';
+import { useApps, useRun, useScene, useTerminal, usePage } from '../../store/use-page.ts';
 import css from './browser.module.css';
 import { defineText, defineTexts } from '#actions/text.ts';
 import { say, useSay } from '../../i18n/say.ts';
-import { rankScene } from '../../store/picture/scene-store.ts';
 import { timeLeft } from '../../i18n/format.ts';
 import { deskLabels } from '../../labels/desk.ts';
 import { uiLabels } from '../../labels/ui.ts';
@@ -39,13 +37,14 @@ const texts = defineTexts('browser', {
   sites: 'All sites',
   age: '{{time}} ago',
   answeredBy: 'Pod `{{pod}}` answered.',
+  untrusted: 'No public authority signed the certificate, so a real browser would warn you.',
   forwarded: 'Opened with `kubectl port-forward`.',
 });
 
 export function BrowserPanel() {
   const page = usePage();
   const say = useSay();
-  const sites = sitesOf(useAnswer(siteQuery) ?? [], nodeAddress(page), rankScene(page.scene.state));
+  const sites = useApps((apps) => apps.sites);
   const visit = lastVisit(useTerminal((state) => state.entries[browserTerminal]) ?? []);
   const isLoading = useTerminal((state) => state.busy[browserTerminal] === true);
   // The typed address stays in the bar until the next request.
@@ -60,7 +59,6 @@ export function BrowserPanel() {
   const isEmpty = address.trim() === '';
   const isList = visit === undefined || isEmpty;
   const site = sites.find((each) => each.address === visit?.address);
-  const service = site && `${site.object.split(' ')[1]}.${site.namespace}`;
 
   return (
     <form
@@ -109,7 +107,7 @@ export function BrowserPanel() {
       <datalist id="browser-sites">
         {sites.map((each) => (
           <option key={each.address} value={each.address}>
-            {each.object}
+            {describeOwner(each)}
           </option>
         ))}
       </datalist>
@@ -118,7 +116,7 @@ export function BrowserPanel() {
       </div>
       {!isList && <Source visit={visit} />}
       <div className={css.foot}>
-        <VisitorsControl key={service} service={service} />
+        <VisitorsControl key={site?.target} site={site} />
         {!isWide() && <SuggestedFailure />}
       </div>
     </form>
@@ -141,18 +139,23 @@ function Age({ root }: Pick<Visit, 'root'>) {
   );
 }
 
+function describeOwner({ object }: Site): string {
+  const { kind, name, namespace } = parseRef(object);
+  return namespace === 'default' ? `${kind} ${name}` : `${kind} ${name} (${namespace})`;
+}
+
 /** The start page: lists what can be opened, or explains how to set something up. */
 function Sites({ sites }: { readonly sites: readonly Site[] }) {
   const page = usePage();
   if (sites.length > 0)
     return (
       <ul className={`${css.text} ${css.sites}`}>
-        {sites.map(({ address, object, namespace }) => (
-          <li key={address}>
-            <button type="button" onClick={() => page.errors.catch(openSite(page, address))}>
-              {address}
+        {sites.map((site) => (
+          <li key={site.address}>
+            <button type="button" onClick={() => page.errors.catch(openSite(page, site.address))}>
+              {site.address}
             </button>{' '}
-            {namespace === 'default' ? object : `${object} (${namespace})`}
+            {describeOwner(site)}
           </li>
         ))}
       </ul>
@@ -187,17 +190,19 @@ function MakeService() {
 }
 
 /** The status of an error page, which pod the page came from, and how the laptop reached it. */
-function Source({ visit: { root, status, forward, body } }: { readonly visit: Visit }) {
+function Source({ visit: { root, status, forward, body, address } }: { readonly visit: Visit }) {
   const isAnswered = root !== undefined && status !== undefined;
   const pod = useAnswer(isAnswered ? { query: 'answering-pod', root } : undefined);
   const isError = status?.startsWith('2') === false && body !== '';
-  if (pod === undefined && forward === undefined && !isError) return null;
+  const isUntrusted = isAnswered && address.startsWith('https:');
+  if (pod === undefined && forward === undefined && !isError && !isUntrusted) return null;
 
   return (
     <p className={css.source} title={forward} data-answered-by={pod}>
       {isError && <b data-page-status>{status}</b>}
       {pod !== undefined && <Marked text={say(texts.answeredBy({ pod }))} />}{' '}
       {forward !== undefined && <Marked text={say(texts.forwarded())} />}
+      {isUntrusted && say(texts.untrusted())}
     </p>
   );
 }

@@ -2,46 +2,46 @@
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { TrafficRecord } from '#scene/history/records.ts';
+import type { Site } from '#scene/view/sites.ts';
 import { serviceOfTarget } from '#wire/address.ts';
 import { useSay } from '../../i18n/say.ts';
 import { Button } from '../../design/Button.tsx';
 import { UnknownCalls } from '../../pictures/apps/UnknownCalls.tsx';
 import { traffic as setTraffic } from '../../store/commands/actions.ts';
-import { usualRate, visitorRates } from '../../store/commands/requests.ts';
+import { usualRate, visitorRates, wayInto } from '../../store/commands/requests.ts';
 import panels from '../panels.module.css';
 import { clientOf, listTargets } from './targets.ts';
-import { useScene, usePage } from '../../store/use-page.ts';
+import { useApps, useScene, usePage } from '../../store/use-page.ts';
 import { failedPercent, recentStatus } from '#scene/diagnosis/visitors.ts';
 import { uiLabels } from '../../labels/ui.ts';
 import css from './visitors.module.css';
 
 interface Props {
-  /** The Service to offer first, as `name.namespace`. By default, the user's own. */
-  readonly service?: string | undefined;
+  /** The site to offer first. By default, the front door of the user's app. */
+  readonly site?: Site | undefined;
 }
 
 /** Renders nothing if there is no Service to visit. */
-export function VisitorsControl({ service }: Props) {
+export function VisitorsControl({ site }: Props) {
   const page = usePage();
   const say = useSay();
-  const targets = useScene(useShallow(listTargets));
+  const sites = useApps((apps) => apps.sites);
+  const targets = useScene(useShallow((scene) => listTargets(scene, sites)));
   const traffic = useScene((scene) => scene.traffic);
   const [chosen, setChosen] = useState<string>();
   const [nextRate, setNextRate] = useState(usualRate);
 
-  const target =
-    targets.find((each) => each === chosen) ??
-    targets.find((each) => each.split(':')[0] === service) ??
-    targets[0];
+  const target = targets.find((each) => each === chosen) ?? site?.target ?? targets[0];
   if (target === undefined) return null;
 
   const running = clientOf(traffic.values(), target);
   const rate = running?.ratePerSecond ?? nextRate;
   const send = (ratePerSecond: number) => {
     // A lesson's own actions address the first client by this name.
-    const name = running?.name ?? (traffic.size === 0 ? 'client' : target);
+    const name = traffic.size === 0 ? 'client' : target;
+    const door = [site, ...sites].find((each) => each?.target === target);
     setChosen(target);
-    setTraffic(page, name, running?.target ?? target, ratePerSecond);
+    setTraffic(page, running ?? { name, target, ...wayInto(page, door) }, ratePerSecond);
   };
 
   const changeRate = (wanted: number) => {

@@ -1,7 +1,8 @@
 // The Services that visitors can be sent to.
 import type { ObjectRecord, TrafficRecord } from '#scene/history/records.ts';
 import { serviceOfTarget } from '#wire/address.ts';
-import { servesHttp } from '../../store/commands/sites.ts';
+import { servesHttp } from '#scene/view/serves-http.ts';
+import type { Site } from '#scene/view/sites.ts';
 import { rankScene, type SceneState } from '../../store/picture/scene-store.ts';
 
 /**
@@ -34,13 +35,17 @@ const normalize = (target: string): string =>
 export const clientOf = (traffic: Iterable<TrafficRecord>, target: string) =>
   [...traffic].find((each) => each.ratePerSecond > 0 && normalize(each.target) === target);
 
-/** The user's own come first, and within each group, those that have visitors. */
-export function listTargets(scene: SceneState): readonly string[] {
+/** The user's own come first, and within each group, those that have visitors, and then the front door. */
+export function listTargets(scene: SceneState, sites: readonly Site[]): readonly string[] {
   const { objects, traffic } = scene;
   const visited = [...traffic.values()].flatMap(({ target, ratePerSecond }) =>
     ratePerSecond > 0 ? normalize(target) : [],
   );
-  const all = new Set([...visited, ...[...objects.values()].flatMap(targetsOf).sort()]);
+  const all = new Set([
+    ...visited,
+    ...sites.map(({ target }) => target),
+    ...[...objects.values()].flatMap(targetsOf).sort(),
+  ]);
 
   const { compare } = rankScene(scene);
   return [...all].sort((a, b) => compare(serviceOfTarget(a), serviceOfTarget(b)));

@@ -1,7 +1,7 @@
 // Applies the open file, or its whole folder, with the command that a user would type.
 import type { HomeFile } from '#actions/command.ts';
 import { runLine } from '../../store/commands/actions.ts';
-import { addUsualAddOns } from '../../store/commands/add-ons.ts';
+import { addUsualAddOns, whenFinished } from '../../store/commands/add-ons.ts';
 import { isEditorDraft } from '../../store/files/drafts.ts';
 import { nameOf, pathOf } from '../../store/files/files-store.ts';
 import { firstPrompt, promptOf } from '../../store/terminal/terminal-store.ts';
@@ -41,6 +41,7 @@ export async function sendFile(
 
 /** Saves and applies several manifests. `files` has their texts, by name. */
 export async function applyAll(page: Page, files: Readonly<Record<string, string>>): Promise<void> {
+  page.files.noteUploadApplied();
   await saveChanged(page, Object.keys(files).map(pathOf));
 
   // Slow motion knows an Apply button by its file.
@@ -61,10 +62,9 @@ async function applyWith(page: Page, line: string, file: HomeFile): Promise<void
   const accepted = await runLine(page, line, 'laptop', { file });
   if (accepted === undefined) return;
 
-  await page.run.waitFor(({ endMs }) => endMs > accepted.atMs);
-
-  const { entries } = await page.terminal.waitFor(({ busy }) => busy['laptop'] !== true);
+  await whenFinished(page, accepted);
   if (waitsForVerdict) {
+    const { entries } = page.terminal.state;
     const hasFailed =
       entries['laptop']?.findLast(({ kind }) => kind === 'line' || kind === 'stderr')?.hasFailed ===
       true;
@@ -74,5 +74,5 @@ async function applyWith(page: Page, line: string, file: HomeFile): Promise<void
     else if ((lesson?.incident ?? attempt.question) !== undefined) page.view.showTab('terminal');
   }
 
-  await addUsualAddOns(page, accepted.event);
+  await addUsualAddOns(page, accepted.event, line);
 }

@@ -5,13 +5,13 @@ import { shortMachine } from '#scene/history/names.ts';
 import { lonePods } from '#scene/story/workers.ts';
 import type { Offer } from '#scene/view/offer.ts';
 import { rankScene, type SceneState } from '../../store/picture/scene-store.ts';
-import { refOf, type Ref } from '#scene/view/catalog.ts';
+import { parseRef, type Ref } from '#scene/view/catalog.ts';
 import { ranks } from '#scene/view/subject.ts';
-import { targetsOf } from '../browser/targets.ts';
+import type { Site } from '#scene/view/sites.ts';
 
 export const visitorsWay = defineText(
   'visitors.way',
-  'Visitors are routed to a ClusterIP via any healthy node.',
+  'Visitors come in through any node that passes its health check.',
 );
 
 export type FirstStep = 'expose' | 'open' | 'visit' | 'fail';
@@ -70,14 +70,24 @@ export function isOnlyMasterOff({ machines }: SceneState, machine: string): bool
   return masters.length > 1 && off.length === 1 && off[0]?.name === machine;
 }
 
-/** A Service of the user's that could have visitors, as long as none of theirs has any. */
-export function unvisitedService(scene: SceneState): Ref | undefined {
-  const { compare, rankOf } = rankScene(scene);
-  const [first] = [...scene.objects.values()]
-    .filter((each) => each.selector !== null && targetsOf(each).length > 0)
-    .sort(compare);
+/** The Service behind the front door of the user's app, as long as none of theirs has visitors. */
+export function unvisitedService(scene: SceneState, sites: readonly Site[]): Ref | undefined {
+  const { rankOf } = rankScene(scene);
+  const withRank = (rank: number) =>
+    sites.find(({ service }) => rankOf(parseRef(service)) === rank);
 
-  return first && rankOf(first) === ranks.own
-    ? refOf('Service', first.namespace, first.name)
-    : undefined;
+  return withRank(ranks.visited) ? undefined : withRank(ranks.own)?.service;
+}
+
+/** The front door of what was applied at a virtual time, or else of the user's app, once it's ready. */
+export function siteToOpen(
+  scene: SceneState,
+  sites: readonly Site[],
+  appliedMs: number,
+): Site | undefined {
+  const { rankOf } = rankScene(scene);
+  const own = sites.filter(({ service }) => rankOf(parseRef(service)) <= ranks.own);
+  const site = own.find(({ sinceMs }) => sinceMs > appliedMs - 1000) ?? own[0];
+
+  return site?.isReady ? site : undefined;
 }

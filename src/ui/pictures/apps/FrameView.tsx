@@ -16,7 +16,7 @@ import css from './apps.module.css';
 /** Stops the visitors first, so that their requests don't show up as failures. */
 export function removeDemo(page: Page, { name, nodes }: Space): void {
   for (const node of nodes)
-    if (node.kind === 'Visitors') traffic(page, node.name, `web.${name}:80`, 0);
+    if (node.kind === 'Visitors') traffic(page, { name: node.name, target: `web.${name}:80` }, 0);
   page.errors.catch(runLine(page, `kubectl delete namespace ${name} --wait=false`));
 }
 

@@ -10,7 +10,6 @@ import { shortMachine } from '#scene/history/names.ts';
 import type { WaitRecord } from '#scene/history/records.ts';
 import { cloudBalancer } from '#scene/history/well-known.ts';
 import { controlPlaneId, namespaceId } from '#scene/map/focus.ts';
-import { parseAddress } from '#wire/address.ts';
 import { Part } from '../../design/Part.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { type SceneState, machineFacts } from '../../store/picture/scene-store.ts';
@@ -292,16 +291,15 @@ export function Labels({ content, isQuiet }: LabelsProps) {
   );
 }
 
-const visitedHosts = ({ traffic }: SceneState): readonly string[] =>
-  [...traffic.values()]
-    .filter(({ ratePerSecond }) => ratePerSecond > 0)
-    .map(({ target }) => parseAddress(target).host);
+/** The Ingress or HTTPRoute through which some visitors come in. */
+function ingressOfVisitors({ traffic, objects }: SceneState) {
+  const routes = [...traffic.values()].flatMap(({ ratePerSecond, entrance }) =>
+    ratePerSecond > 0 ? (entrance?.route?.object ?? []) : [],
+  );
+  if (routes.length === 0) return undefined;
 
-/** The Ingress for whose host some visitors ask. */
-function ingressOfVisitors(scene: SceneState) {
-  const hosts = visitedHosts(scene);
-  return [...scene.objects.values()].find(({ routes }) =>
-    routes?.some(({ host }) => hosts.includes(host)),
+  return [...objects.values()].find(({ kind, namespace, name }) =>
+    routes.includes(`${kind}/${namespace}/${name}`),
   );
 }
 
@@ -385,7 +383,7 @@ function Visitors({ y, content }: { readonly y: number; readonly content: MapCon
         )}
         {ingress !== undefined && (
           <button type="button" tabIndex={-1} className={css.entrance} data-thing={ingress.id}>
-            Ingress
+            {ingress.kind}
           </button>
         )}
       </div>

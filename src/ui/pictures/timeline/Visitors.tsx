@@ -6,12 +6,7 @@ import { Button } from '../../design/Button.tsx';
 import type { MenuItems } from '../../design/Menu.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { useSay } from '../../i18n/say.ts';
-import {
-  firstService,
-  sendVisitors,
-  visitorRates,
-  visitorsOf,
-} from '../../store/commands/requests.ts';
+import { sendVisitors, visitorRates, visitorsOf } from '../../store/commands/requests.ts';
 import { isSystem } from '../../store/picture/system-pods.ts';
 import { useApps, usePage, useScene } from '../../store/use-page.ts';
 import { texts } from './texts.ts';
@@ -34,7 +29,7 @@ export function Visitors({ hasAny }: { readonly hasAny: boolean }) {
   const page = usePage();
   const say = useSay();
   const services = useServices();
-  const entrance = useApps(({ spaces }) => firstService(spaces));
+  const entrance = useApps(({ sites }) => sites[0]?.service);
   const send = (service: Ref, rate?: number) =>
     page.errors.catch(sendVisitors(page, service, rate));
 

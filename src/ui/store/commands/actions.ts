@@ -4,7 +4,7 @@ import type { OtherFile, Command, HomeFile } from '#actions/command.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { InFlightMessage } from '#session/protocol.ts';
 import { containerOfProcess } from '#scene/history/well-known.ts';
-import type { FaultRecord, PodRecord } from '#scene/history/records.ts';
+import type { FaultRecord, PodRecord, TrafficRecord } from '#scene/history/records.ts';
 import type { Offer } from '#scene/view/offer.ts';
 import { say } from '../../i18n/say.ts';
 import { draftPathOf, findUnsavedIn } from '../files/drafts.ts';
@@ -379,7 +379,15 @@ export function drain(page: Page, node: string): void {
   runFromMenu(page, `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`);
 }
 
+type VisitorsClient = Pick<TrafficRecord, 'name' | 'target' | 'entrance'>;
+
 /** Starts or updates a client that calls `target` (`host:port`). A rate of 0 stops it. */
-export function traffic(page: Page, name: string, target: string, ratePerSecond: number): void {
-  page.errors.catch(send(page, { do: 'traffic', name, target, ratePerSecond }));
+export function traffic(
+  page: Page,
+  { name, target, entrance }: VisitorsClient,
+  ratePerSecond: number,
+): void {
+  page.errors.catch(
+    send(page, { do: 'traffic', name, target, ratePerSecond, ...definedFields({ entrance }) }),
+  );
 }

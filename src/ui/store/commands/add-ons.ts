@@ -1,53 +1,87 @@
-// Installs the add-ons that the user's objects need, by applying their manifests on the laptop as a
-// user would.
+// Adds the add-ons and placeholders that the user's objects need, by applying their manifests on the
+// laptop as a user would.
 import { markAutomatic } from '#actions/automatic-line.ts';
-import type { AddOn } from '#api/add-ons/add-ons.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
-import { takeOffer } from './actions.ts';
+import type { Additions } from '#scene/diagnosis/additions.ts';
+import { runLine, takeOffer } from './actions.ts';
+import type { Accepted } from '../connection/session-client.ts';
 import type { Page } from '../page.ts';
 import type { EventId } from '../types.ts';
 
 const fileName = 'add-ons.yaml';
 
-/** The manifests load on first use. `kinds` are the CRDs that must be applied first. */
-async function manifestsOf(names: readonly AddOn[]) {
-  const { addOns } = await import('#api/add-ons/add-ons.ts');
-  const text = names.map((name) => addOns[name].manifest).join('---\n');
-  const kinds = names.flatMap((name) => addOns[name].kinds ?? []).join('---\n');
-  return { file: { name: fileName, text }, kinds: kinds === '' ? undefined : kinds };
-}
+/** One command that applies them all. The manifests load on first use. */
+async function commandFor(additions: Additions) {
+  const { manifestsToAdd } = await import('#api/add-ons/to-add.ts');
+  const hasOwnPool = additions.unblocked.some((ref) => ref.startsWith('IPAddressPool/'));
+  const { text, kinds } = manifestsToAdd(additions.addOns, additions.placeholders, hasOwnPool);
 
-/** One command that applies the add-ons. */
-async function commandFor(names: readonly AddOn[]) {
-  const { file, kinds } = await manifestsOf(names);
   const line = `${kinds === undefined ? '' : 'kubectl apply -f - && sleep 2 && '}kubectl apply -f ${fileName}`;
+  const file = { name: fileName, text };
   return { do: 'run', machine: 'laptop', line, file, ...definedFields({ stdin: kinds }) } as const;
 }
 
-/** Applies the add-ons that the user has asked for. Their story is only offered. */
-export async function installAddOns(page: Page, names: readonly AddOn[]): Promise<void> {
-  await takeOffer(page, { command: await commandFor(names) }, false);
+/** Resolves once the laptop's shell has finished a line, or at once if the run rejected it. */
+export async function whenFinished(page: Page, accepted: Accepted | undefined): Promise<void> {
+  if (accepted === undefined) return;
+
+  await page.run.waitFor(({ endMs }) => endMs > accepted.atMs);
+  await page.terminal.waitFor(({ busy }) => busy['laptop'] !== true);
+}
+
+/** Whether a line only applies files or a chart, as the Apply buttons do. Repeating it does no harm. */
+export const isApplyLine = (line: string): boolean =>
+  line
+    .split(/; | && /)
+    .every((part) => /^((kubectl|k) (apply|wait)|helm upgrade|sleep) [^\n;&|<]+$/.test(part)) &&
+  /apply|upgrade/.test(line);
+
+/** Adds everything that the page has offered. Its story is only offered. */
+export async function addOffered(page: Page): Promise<void> {
+  const { additions } = page.apps.state;
+  const { line = '' } = page.activity.state.entries.at(-1) ?? {};
+
+  await whenFinished(page, await takeOffer(page, { command: await commandFor(additions) }, false));
+  if (additions.unblocked.length === 0 || !isApplyLine(line) || line.includes(fileName)) return;
+
+  // The cluster now accepts what it had rejected, and those objects may need add-ons of their own.
+  const again = await runLine(page, line);
+  await whenFinished(page, again);
+  if (again !== undefined) await addUsualAddOns(page, again.event, line);
 }
 
 /**
  * Installs the common add-ons that the applied objects need and this cluster lacks. It does nothing
- * in a lesson, and after the user has undone it once. Returns whether it installed any.
+ * in a lesson, and after the user has undone it once.
  */
-export async function addUsualAddOns(page: Page, apply: EventId): Promise<boolean> {
-  if (page.lesson.state.phase !== 'list' || page.apps.state.refusesAddOns) return false;
+export async function addUsualAddOns(page: Page, root: EventId, line: string): Promise<void> {
+  if (page.lesson.state.phase !== 'list' || page.apps.state.refusesAddOns) return;
 
-  const missing = (await page.session.query({ query: 'missing-add-ons' })) ?? [];
-  if (missing.length === 0) return false;
-  page.apps.noteAdded([...new Set([...page.apps.state.addedByApply, ...missing])], apply);
+  const missing = await page.session.query({ query: 'additions' });
+  if (missing === undefined || missing.addOns.length === 0) return;
 
-  const command = await commandFor(missing);
-  await takeOffer(page, { command: { ...command, line: markAutomatic(command.line) } }, false);
-  return true;
+  // The controller is of no use without the Ingress's class. Other placeholders wait for a click.
+  const placeholders = missing.placeholders.filter(({ kind }) => kind === 'IngressClass');
+  page.apps.noteAdded({ ...missing, placeholders }, root);
+
+  const command = await commandFor({ ...missing, placeholders });
+  const accepted = await takeOffer(
+    page,
+    { command: { ...command, line: markAutomatic(command.line) } },
+    false,
+  );
+  if (command.stdin === undefined || missing.unblocked.length === 0) return;
+
+  // An add-on has brought the CRDs that some of the objects were rejected for.
+  await whenFinished(page, accepted);
+
+  const again = await runLine(page, line);
+  if (again !== undefined) page.apps.noteAdded({ ...missing, placeholders: [] }, again.event);
 }
 
-/** Deletes the add-ons that Apply has added. */
+/** Deletes what Apply has added. */
 export async function removeAddOns(page: Page): Promise<void> {
-  const { file } = await manifestsOf(page.apps.state.addedByApply);
+  const { file } = await commandFor(page.apps.state.addedByApply);
   page.apps.refuseAddOns();
 
   const line = `kubectl delete -f ${fileName} --ignore-not-found --wait=false`;

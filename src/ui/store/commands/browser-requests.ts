@@ -5,7 +5,9 @@ import { runAndTell, runLine } from './actions.ts';
 import { showPanel, showPicture } from '../frame/show-panel.ts';
 import type { TerminalEntry } from '../terminal/terminal-screen.ts';
 import { browserTerminal } from '../terminal/terminal-store.ts';
-import { curlLine, isControllerName, siteKinds, sitesOf } from './sites.ts';
+import { curlLine } from './curl-line.ts';
+import { readSites } from './requests.ts';
+import { refOf } from '#scene/view/catalog.ts';
 import type { Page } from '../page.ts';
 
 const noPage = defineText(
@@ -13,39 +15,24 @@ const noPage = defineText(
   'Service {{name}} has no HTTP port that the Browser can open.',
 );
 
-export const siteQuery = { query: 'objects', kinds: siteKinds } as const;
-
-/** The address of a machine that serves node ports, preferably a worker. */
-export function nodeAddress(page: Page): string | undefined {
-  const on = [...page.scene.state.machines.values()].filter((machine) => machine.on);
-  return (on.find(({ role }) => role === 'worker') ?? on.find(({ role }) => role === 'master'))
-    ?.address;
-}
-
 const lineFor = async (page: Page, address: string): Promise<string> =>
-  curlLine(address, sitesOf((await page.session.query(siteQuery)) ?? [], nodeAddress(page)), [
-    '-isSkL',
-    '-m',
-    '10',
-    '-H',
-    'Accept: text/html',
-  ]);
+  curlLine(address, await readSites(page), ['-isSkL', '-m', '10', '-H', 'Accept: text/html']);
 
 export async function openSite(page: Page, address: string): Promise<void> {
   showPanel(page, 'browser');
   await runLine(page, await lineFor(page, address), browserTerminal);
 }
 
-/** Opens a Service's external address, or else forwards a port to it. */
+/** Opens a Service through its entrance, or else forwards a port to it. */
 export async function openService(page: Page, namespace: string, name: string): Promise<void> {
-  const objects = (await page.session.query(siteQuery)) ?? [];
-  const sites = sitesOf(objects, nodeAddress(page));
-  const site = sites.find(
-    (each) => each.namespace === namespace && each.object === `Service ${name}`,
+  const sites = await readSites(page);
+  const site = sites.find(({ service }) => service === refOf('Service', namespace, name));
+  const isController = sites.some(
+    ({ entrance }) => entrance?.route && entrance.through === `${name}.${namespace}`,
   );
 
   // An ingress controller has no page of its own, but the Browser lists those behind it.
-  if (isControllerName(name)) showPanel(page, 'browser');
+  if (isController) showPanel(page, 'browser');
   else if (site === undefined) page.notices.showProblem(say(noPage({ name })));
   else await openSite(page, site.address);
 }

@@ -1,9 +1,9 @@
 // Sends requests to a Service: either a single request with a story, or steady visitor traffic.
 import type { Endpoints, Service } from '#api/generated/core-v1.ts';
 import { parseRef, refOf, type Ref } from '#scene/view/catalog.ts';
-import type { Space } from '#scene/apps/graph.ts';
+import type { Site } from '#scene/view/sites.ts';
 import type { TrafficRecord } from '#scene/history/records.ts';
-import { serviceOfTarget } from '#wire/address.ts';
+import { parseAddress, serviceOfTarget } from '#wire/address.ts';
 import { say } from '../../i18n/say.ts';
 import { runAndTell, traffic } from './actions.ts';
 import type { Page } from '../page.ts';
@@ -25,26 +25,15 @@ async function readService(page: Page, ref: Ref): Promise<Service | undefined> {
   })) as Service | undefined;
 }
 
-/** The Service that external requests would reach first. */
-export function firstService(spaces: readonly Space[]): Ref | undefined {
-  const own = spaces.filter(({ isSystem }) => !isSystem);
-  const wires = own.flatMap((space) => space.wires);
-  const services = own.flatMap(({ nodes }) =>
-    nodes.flatMap((node) =>
-      node.shape === 'pill' && node.kind === 'Service' && node.endpoints !== undefined
-        ? [node]
-        : [],
-    ),
-  );
-  const entering = (ref: Ref, kind: string) =>
-    wires.some((wire) => wire.to === ref && wire.kind === kind);
-
-  return (
-    services.find(({ ref }) => entering(ref, 'route')) ??
-    services.find(({ role }) => role === 'entrance') ??
-    services.find(({ ref }) => !entering(ref, 'call'))
-  )?.ref;
+/** The ways into the cluster's applications right now, front door first. */
+export async function readSites(page: Page): Promise<readonly Site[]> {
+  await page.apps.refresh();
+  return page.apps.state.sites;
 }
+
+/** How new visitors reach a site. A lesson's goals expect them to go straight to the Service. */
+export const wayInto = (page: Page, site: Site | undefined): Pick<Site, 'entrance'> =>
+  site?.entrance && page.lesson.state.phase === 'list' ? { entrance: site.entrance } : {};
 
 /** A headless Service has no address, so a client calls one of its pods. */
 async function addressOf(
@@ -105,9 +94,13 @@ export function visitorsOf(page: Page, ref: Ref): TrafficRecord | undefined {
 /** Starts a Service's visitors, or changes their rate. A rate of 0 stops them. */
 export async function sendVisitors(page: Page, ref: Ref, ratePerSecond = usualRate): Promise<void> {
   const running = visitorsOf(page, ref);
-  if (running !== undefined) return traffic(page, running.name, running.target, ratePerSecond);
+  if (running !== undefined) return traffic(page, running, ratePerSecond);
 
   const { namespace, name } = parseRef(ref);
-  const port = (await readService(page, ref))?.spec?.ports?.[0]?.port ?? 80;
-  traffic(page, `${name}.${namespace}`, `${name}.${namespace}:${port}`, ratePerSecond);
+  const service = await readService(page, ref);
+  const site = (await readSites(page)).find((each) => each.service === ref);
+  const port = (site ? parseAddress(site.target) : service?.spec?.ports?.[0])?.port ?? 80;
+
+  const host = `${name}.${namespace}`;
+  traffic(page, { name: host, target: `${host}:${port}`, ...wayInto(page, site) }, ratePerSecond);
 }

@@ -1,7 +1,7 @@
 // The selected picture, and the session's latest description of the application. The store queries
 // again whenever the scene changes.
 import type { ApiObject } from '#api/meta/object.ts';
-import type { AddOn } from '#api/add-ons/add-ons.ts';
+import type { Additions } from '#scene/diagnosis/additions.ts';
 import type { Apps } from '#scene/answer-apps.ts';
 import { parseRef, type Ref } from '#scene/view/catalog.ts';
 import { failedPercent } from '#scene/diagnosis/visitors.ts';
@@ -34,7 +34,7 @@ export interface ShownApps extends Omit<Apps, 'health'> {
 
 export interface AppsState extends ShownApps {
   /** The add-ons that Apply has added to this run, and whether the user has undone that. */
-  readonly addedByApply: readonly AddOn[];
+  readonly addedByApply: Additions;
   readonly refusesAddOns: boolean;
   /** The Apply that added the latest of them. */
   readonly addedBy?: EventId;
@@ -54,6 +54,8 @@ export interface AppsState extends ShownApps {
   /** The objects of an edit that has not been applied yet. */
   readonly plan: readonly ApiObject[];
 }
+
+const noAdditions: Additions = { addOns: [], placeholders: [], unblocked: [] };
 
 const pictureNamed = (name: string | undefined) => pictures.find((each) => each === name);
 
@@ -115,8 +117,10 @@ export class AppsStore extends Store<AppsState> {
       rates: {},
       dropped: {},
       problems: [],
+      sites: [],
+      additions: noAdditions,
       health: undefined,
-      addedByApply: [],
+      addedByApply: noAdditions,
       refusesAddOns: false,
     });
     this.errors = errors;
@@ -200,20 +204,27 @@ export class AppsStore extends Store<AppsState> {
 
   /** Stores a new description of the application. Parts that did not change keep their identity. */
   showApps(apps: ShownApps): void {
-    const { spaces, disks, rates, dropped, problems, health, map } = this.state;
-    const before = { spaces, disks, rates, dropped, problems, health, map };
+    const { spaces, disks, rates, dropped, problems, sites, additions, health, map } = this.state;
+    const before = { spaces, disks, rates, dropped, problems, sites, additions, health, map };
     const after = share(before, { map: undefined, ...apps });
     if (after !== before) this.setState(after);
   }
 
-  /** Replaces the list of add-ons that Apply has installed. */
-  noteAdded(addedByApply: readonly AddOn[], addedBy: EventId): void {
+  /** Adds to what Apply has installed. */
+  noteAdded(added: Additions, addedBy: EventId): void {
+    const before = this.state.addedByApply;
+    const addedByApply = {
+      ...added,
+      addOns: [...new Set([...before.addOns, ...added.addOns])],
+      placeholders: [...before.placeholders, ...added.placeholders],
+    };
+
     this.setState({ addedByApply, addedBy });
   }
 
   /** Stops Apply from installing add-ons in this run. */
   refuseAddOns(): void {
-    this.setState({ addedByApply: [], refusesAddOns: true });
+    this.setState({ addedByApply: noAdditions, refusesAddOns: true });
   }
 
   /** Queries the application now, and shows the result. */
@@ -265,7 +276,8 @@ export class AppsStore extends Store<AppsState> {
     );
     this.run.subscribe(
       (now, before) =>
-        now.run !== before.run && this.setState({ addedByApply: [], refusesAddOns: false }),
+        now.run !== before.run &&
+        this.setState({ addedByApply: noAdditions, refusesAddOns: false }),
     );
     // An entry or a span of the past would hide what the next input does.
     this.run.subscribe((now, before) => {
@@ -276,7 +288,7 @@ export class AppsStore extends Store<AppsState> {
     // The diagnosis of one cluster must not stand beside the picture of another.
     this.run.subscribe((now, before) => {
       if (now.run !== before.run && !before.isRecorded)
-        this.setState({ problems: [], health: undefined });
+        this.setState({ problems: [], additions: noAdditions, health: undefined });
     });
     this.scene.subscribe(
       (now, before) =>

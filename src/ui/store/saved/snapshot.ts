@@ -30,7 +30,8 @@ export async function takeSnapshot(page: Page): Promise<void> {
   const isLatest = page.saver.isPlaceShown && !past && endMs >= (page.saver.place?.atMs ?? 0);
   if (id === undefined || !isLatest || phase !== 'live') return;
 
-  const { picture, spaces, disks, rates, dropped, problems, health } = page.apps.state;
+  const { picture, spaces, disks, rates, dropped, problems, sites, additions, health } =
+    page.apps.state;
   const drawn = outline(page);
   const input = page.saver.place?.run.inputs[inputs - 1];
   const lastInput = input && { index: inputs - 1, atMs: input.atMs };
@@ -43,7 +44,7 @@ export async function takeSnapshot(page: Page): Promise<void> {
   const shown = {
     build,
     records: [...page.scene.records()],
-    apps: { spaces, disks, rates, dropped, problems, health },
+    apps: { spaces, disks, rates, dropped, problems, sites, additions, health },
   };
   const [copy, files] = await Promise.all([
     page.session.query({ query: 'copy' }),

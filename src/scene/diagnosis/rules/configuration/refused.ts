@@ -13,6 +13,15 @@ const texts = defineTexts('problem.refused', {
 /** The examples and the regular expression that follow the rule for a name. */
 const namingRule = / \((e\.g\. .*?)?regex used for validation is '.*?'\)/g;
 
+export const missingNamespaceIn = (message: string): string | undefined =>
+  /namespaces "([^"]+)" not found/.exec(message)?.[1];
+
+/** What the cluster lacks, if that is why it rejects every object like this one. */
+const sharedCauseIn = (message: string): string | undefined =>
+  /namespaces "[^"]+" not found|in version "[^"]+"(?=\s+ensure CRDs)|namespace \S+ because it is being terminated|failed calling webhook "[^"]+"/.exec(
+    message,
+  )?.[0];
+
 export const refused: Rule = {
   name: 'refused',
   level: 'broken',
@@ -34,6 +43,7 @@ export const refused: Rule = {
       yield {
         about,
         field,
+        cause: sharedCauseIn(message),
         title: (isUnsent ? texts.unsent : texts.title)({ name: about.name }),
         sentence: texts.usual({
           kind: about.kind,

@@ -8,6 +8,7 @@ import type { Ref } from '../../../view/catalog.ts';
 import type { Recent, RequestFailure } from '../../../view/observations.ts';
 import { findConnectionCause } from '../../../causes/connection.ts';
 import { describeConnection } from '../../connections.ts';
+import { measureAnswers } from '../../visitors.ts';
 import { partOfCluster, type Finding, type Rule } from '../../problem.ts';
 import {
   concerns,
@@ -58,6 +59,7 @@ function resolve(app: Application, failure: Recent<RequestFailure>) {
       : isExternal || (app.nodeAt(client) !== undefined && failure.isFromComponent !== true),
     /** A pod that has been replaced never gets the success that would end its failures. */
     isSenderGone: pod === undefined && machine === undefined && app.nodeAt(client) === undefined,
+    isVisitors: machine?.role === 'traffic',
     isReal: pod === undefined || sendsRealRequests(app, pod),
     service,
     /** Whatever has the address, if no Service does. */
@@ -133,6 +135,9 @@ function subjectOf({ cause, caller, service, owner }: Request) {
 function describeFailure(app: Application, request: Request): Finding | undefined {
   const { service, target, cause, error, isUsers } = request;
   if (!isUsers && (service === undefined || !isOwn(service))) return undefined;
+
+  // Visitors keep trying, so a way in that they no longer use says nothing about the present.
+  if (request.isVisitors && measureAnswers(app) === 'all') return undefined;
 
   const isLasting = request.isOngoing && !request.isSenderGone && request.lastedMs >= lastingMs;
   const isVerified = provesFault(request, isLasting);

@@ -4,6 +4,8 @@ import { describe, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.autoscaler-without-metrics', {
   title: 'The autoscaler has no metrics',
+  unregistered:
+    '`{{name}}` gets no metrics: metrics-server is deployed, but its APIService `v1beta1.metrics.k8s.io` is missing.',
   usual:
     'HorizontalPodAutoscaler `{{name}}` scales on CPU or memory, but metrics-server isn’t installed. It won’t react to load.',
 });
@@ -18,15 +20,18 @@ export const autoscalerWithoutMetrics: Rule = {
       app.catalog.get('APIService', '', 'v1beta1.metrics.k8s.io') !== undefined
     )
       return;
+
+    // Installing ours would overwrite it.
+    const hasOwn = app.catalog.get('Deployment', 'kube-system', 'metrics-server') !== undefined;
     for (const autoscaler of app.catalog.list('HorizontalPodAutoscaler'))
       if (autoscaler.object.spec?.metrics?.some(({ type }) => type.endsWith('Resource')))
         yield {
           about: autoscaler,
           title: texts.title(),
-          sentence: texts.usual({ name: autoscaler.name }),
+          sentence: (hasOwn ? texts.unregistered : texts.usual)({ name: autoscaler.name }),
           level: 'warning',
           cause: 'no metrics',
-          install: 'metrics',
+          install: hasOwn ? undefined : 'metrics',
           commands: [describe(autoscaler), 'kubectl top nodes'],
         };
   },

@@ -1,0 +1,22 @@
+// The add-ons as the page adds them beside the user's own objects, with which they must never conflict.
+import type { ApiObject } from '../meta/object.ts';
+import { printYaml } from '../yaml/print-yaml.ts';
+import { addOns, type AddOn } from './add-ons.ts';
+import { ingressOnFreePorts } from './ingress.ts';
+import { addressPool } from './load-balancer.ts';
+
+/** `kinds` are the CRDs that must be applied before `text`. `hasOwnPool` is about MetalLB's addresses. */
+export function manifestsToAdd(
+  names: readonly AddOn[],
+  others: readonly ApiObject[],
+  hasOwnPool: boolean,
+) {
+  const manifests = names
+    .map((name) => (name === 'ingress' ? ingressOnFreePorts : addOns[name].manifest))
+    .map((manifest) => (hasOwnPool ? manifest.replace(addressPool, '') : manifest));
+
+  return {
+    text: [...manifests, ...others.map((object) => printYaml(object))].join('---\n'),
+    kinds: names.flatMap((name) => addOns[name].kinds ?? []).join('---\n') || undefined,
+  };
+}

@@ -1,0 +1,155 @@
+// What the page can add to the cluster so that the user's app runs: add-ons, and placeholders for what
+// an app's owner never commits. None of it changes the user's files.
+import type { AddOn } from '#api/add-ons/add-ons.ts';
+import { classNameOf } from '#api/core/volume-match.ts';
+import { findMeant } from '#api/meta/distance.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import type { Application } from '../view/application.ts';
+import { parseRef, type Ref } from '../view/catalog.ts';
+import { referencesOf, valueAt } from '../view/relations.ts';
+import { waitingClaims } from './claims.ts';
+import type { Problem } from './problem.ts';
+import { placeholderAnnotation } from './rules/configuration/placeholder.ts';
+import { missingNamespaceIn } from './rules/configuration/refused.ts';
+
+export interface Additions {
+  readonly addOns: readonly AddOn[];
+  readonly placeholders: readonly ApiObject[];
+  /** The rejected objects that can be applied once these exist. */
+  readonly unblocked: readonly Ref[];
+}
+
+/** `substitute` is what does the work instead. */
+const metadataOf = (name: string, substitute = '') => ({
+  name,
+  annotations: { [placeholderAnnotation]: substitute },
+});
+
+/** `envFrom` names no keys, but these images don't start without one. */
+const requiredKeys = [
+  [/postgres|postgis/, 'POSTGRES_PASSWORD'],
+  [/mysql|mariadb/, 'MYSQL_ROOT_PASSWORD'],
+] as const;
+
+/** A made-up address would be called, and its failure reported as the app's. */
+const valueFor = (key: string): string =>
+  /host|addr|ur[il]$|port$|endpoint/i.test(key) ? '' : 'placeholder';
+
+function secretsFor(app: Application, problems: readonly Problem[]): readonly ApiObject[] {
+  const missing = problems
+    .filter(({ rule, level }) => rule === 'missing-reference' && level !== 'note')
+    .flatMap(({ object, affects }) => [object, ...affects]);
+
+  const keysBySecret = new Map<Ref, readonly string[]>();
+  for (const { object } of app.workloads.filter(({ ref }) => missing.includes(ref)))
+    for (const { target, field, beside } of referencesOf(object)) {
+      const isNeeded = beside.optional !== true && !field.includes('imagePullSecrets');
+      if (!isNeeded || parseRef(target).kind !== 'Secret' || app.catalog.find(target)) continue;
+
+      const at = field.indexOf('envFrom');
+      const image = at < 0 ? '' : String(valueAt(object, [...field.slice(0, at), 'image']));
+      keysBySecret.set(target, [
+        ...(keysBySecret.get(target) ?? []),
+        ...[beside, ...(beside.items ?? [])].flatMap(({ key }) => key ?? []),
+        ...requiredKeys.flatMap(([pattern, key]) => (pattern.test(image) ? key : [])),
+      ]);
+    }
+
+  return [...keysBySecret].map(([ref, keys]) => {
+    const { name, namespace } = parseRef(ref);
+    return {
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { ...metadataOf(name), namespace },
+      stringData: Object.fromEntries(keys.map((key) => [key, valueFor(key)])),
+    };
+  });
+}
+
+/** Each name once, without the known ones and their misspellings. */
+const unknownAmong = (names: readonly string[], known: readonly string[]) =>
+  [...new Set(names)].filter(
+    (name) => name !== '' && !known.includes(name) && findMeant(name, known) === undefined,
+  );
+
+/** A claim's class can't be changed, so this adds a class of that name that works like the default. */
+function storageClassesFor(app: Application, addOns: readonly AddOn[]): readonly ApiObject[] {
+  const classes = app.catalog.list('StorageClass').map(({ object }) => object);
+  const model = classes.find(
+    ({ metadata }) =>
+      metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true',
+  );
+  if (model === undefined && classes.length > 0) return [];
+
+  const wanted = [...waitingClaims(app)].map(({ claim }) => classNameOf(claim.object));
+  const known = [
+    ...classes.map(({ metadata }) => metadata.name),
+    ...app.catalog
+      .list('PersistentVolume')
+      .flatMap(({ object }) => object.spec.storageClassName ?? []),
+  ];
+  if (addOns.includes('storage')) known.push('local-path');
+  if (addOns.includes('standard-storage')) known.push('standard');
+
+  return unknownAmong(wanted, known).map((name) => ({
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'StorageClass',
+    metadata: metadataOf(name, model?.metadata.name ?? 'local-path'),
+    provisioner: model?.provisioner ?? 'rancher.io/local-path',
+    volumeBindingMode: 'WaitForFirstConsumer',
+  }));
+}
+
+function ingressClassesFor(
+  { catalog }: Application,
+  addOns: readonly AddOn[],
+): readonly ApiObject[] {
+  const controller = 'k8s.io/ingress-nginx';
+  const classes = catalog.list('IngressClass');
+  const hasNginx = classes.some(({ object }) => object.spec?.controller === controller);
+  if (!hasNginx && !addOns.includes('ingress')) return [];
+
+  const wanted = catalog.list('Ingress').flatMap(({ object: { metadata, spec, status } }) => {
+    if (status?.loadBalancer?.ingress?.length) return [];
+    return spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'] ?? [];
+  });
+
+  return unknownAmong(wanted, ['nginx', ...classes.map(({ name }) => name)]).map((name) => ({
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'IngressClass',
+    metadata: metadataOf(name, 'ingress-nginx'),
+    spec: { controller },
+  }));
+}
+
+export function findAdditions(app: Application, problems: readonly Problem[]): Additions {
+  if (problems.length === 0) return { addOns: [], placeholders: [], unblocked: [] };
+
+  const addOns = [...new Set(problems.flatMap(({ install }) => install ?? []))];
+  const { refusals } = app.observed;
+  const homeless = refusals.filter(({ message }) => missingNamespaceIn(message) !== undefined);
+  const namespaces = unknownAmong(
+    homeless.flatMap(({ message }) => missingNamespaceIn(message) ?? []),
+    app.catalog.list('Namespace').map(({ name }) => name),
+  );
+  const ofMetalLb = refusals.filter(
+    ({ message }) => addOns.includes('load-balancer') && message.includes('"metallb.io/'),
+  );
+
+  // Without any class, a placeholder also needs the provisioner.
+  const storageClasses = storageClassesFor(app, addOns);
+  const hasStorage =
+    app.catalog.list('StorageClass').length > 0 || addOns.some((name) => name.endsWith('storage'));
+  if (storageClasses.length > 0 && !hasStorage) addOns.push('storage');
+
+  return {
+    addOns,
+    placeholders: [
+      ...namespaces.map((name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })),
+      ...secretsFor(app, problems),
+      ...storageClasses,
+      ...ingressClassesFor(app, addOns),
+    ],
+    unblocked: [...homeless, ...ofMetalLb].map(({ object }) => object),
+  };
+}
