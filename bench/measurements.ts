@@ -44,7 +44,12 @@ import {
   measureUndo,
 } from './way-back.ts';
 import { measureHeadless, measureNodes, measureScheduler } from './size.ts';
-import { measureRecording, measureStories, measureTraffic } from './stories.ts';
+import {
+  measureIngressTraffic,
+  measureRecording,
+  measureStories,
+  measureTraffic,
+} from './stories.ts';
 import { measureTimeline } from './timeline.ts';
 
 export interface Measurement {
@@ -431,6 +436,12 @@ export const measurements: readonly Measurement[] = [
     what: 'with the scene: 50 requests a second for 30 minutes, and the heap after 15 and 30',
     figures: ['trafficCpuMs', 'trafficMegabytes', 'trafficHalfwayMegabytes'],
     measure: measureTraffic,
+  },
+  {
+    name: 'ingress-traffic',
+    what: 'the same requests through an Ingress',
+    figures: ['ingressTrafficCpuMs'],
+    measure: measureIngressTraffic,
   },
   {
     name: 'close-ups',
