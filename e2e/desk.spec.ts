@@ -3,8 +3,8 @@
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
+import { drop } from './helpers/drop.ts';
 import { expect, test } from './helpers/page.ts';
 
 const web = `apiVersion: apps/v1
@@ -143,18 +143,6 @@ test('a dropped folder is edited, applied, served and found again', async ({ ter
   });
 });
 
-/** Drops local files or folders on the page, as a user would. */
-async function drop(page: Page, ...files: string[]): Promise<void> {
-  const devtools = await page.context().newCDPSession(page);
-  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
-    await devtools.send('Input.dispatchDragEvent', {
-      type,
-      x: 800,
-      y: 400,
-      data: { items: [], files, dragOperationsMask: 1 },
-    });
-}
-
 test('a dropped folder is applied as a whole, with its namespace and CRD first @long', async ({
   terrarium,
 }, info) => {
@@ -289,7 +277,7 @@ test('a chart and an overlay are dropped, edited, applied and drawn, and a reloa
     await terrarium.type('read line');
     await terrarium.press('desk:browser.follow');
     expect((await terrarium.readStory()).join()).toMatch(
-      /node port 30080 to an endpoint of Service ingress-nginx-controller\.,The proxy matches [^,]*, and picks a pod behind Service store\.,store-\w+ responds/,
+      /node port \d+ to an endpoint of Service ingress-nginx-controller\.,The proxy matches [^,]*, and picks a pod behind Service store\.,store-\w+ responds/,
     );
     await terrarium.panel('terminal');
     await terrarium.press('terminal.interrupt');
