@@ -330,5 +330,6 @@ export function describeOpening(records: Records, show: readonly string[]): Sent
   const { state } = facts.etcd;
   const isAboutEtcd =
     state === 'no-majority' || (state === 'led' && show.join() === 'control-plane');
+
   return isAboutEtcd ? describeEtcd(facts).sentence : undefined;
 }

@@ -265,6 +265,7 @@ export function reportedFirst(
 
   const isLost = ({ object }: Entry<Pod>) =>
     factsOf(app).node(object.spec?.nodeName ?? '').outages.length > 0;
+
   return pods.toSorted((a, b) => Number(isLost(a)) - Number(isLost(b)));
 }
 

@@ -151,6 +151,7 @@ export class Facts {
     const { infrastructure } = this;
     const isNew = (process: ProcessRecord) =>
       infrastructure.nowMs - infrastructure.changedMs(process) < takeoverMs;
+
     return this.ableInstances(program).some((each) => each.standby || isNew(each))
       ? 'changing'
       : 'none';
@@ -285,6 +286,7 @@ export class Facts {
     const wanted = this.infrastructure.records.filter(
       ({ table }) => table === 'pod' || table === 'node',
     );
+
     return new Map(wanted.map((each) => [each.id, each]));
   });
 }

@@ -60,6 +60,7 @@ function stateOfLost(facts: Facts, node: string, before: Facts): NodeState {
   );
   const isReplaced = ({ owner }: PodRecord) =>
     owner && fresh.some((pod) => pod.owner?.uid === owner.uid);
+
   return pods.every(isReplaced) ? 'replaced' : 'evicted';
 }
 

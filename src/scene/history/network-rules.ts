@@ -53,5 +53,6 @@ export function cutOffBy(rule: FaultRule, nodes: readonly string[]): readonly st
   const [small, large] = sidesOf(rule);
   const isTotal =
     large.includes('*') || nodes.every((node) => small.includes(node) || large.includes(node));
+
   return isolates(rule) && rule.family === undefined && isTotal ? small : [];
 }

@@ -241,5 +241,6 @@ export function correctResult({ tone, about = [] }: Result, now: Snapshot): Resu
     serving: sumOf(counts, ({ serving }) => serving),
     wanted: sumOf(counts, ({ wanted }) => wanted),
   });
+
   return { tone: tone === 'bad' ? tone : 'waiting', label };
 }

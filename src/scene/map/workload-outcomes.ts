@@ -102,6 +102,7 @@ function explainOutage(
   );
   const leftMs =
     Math.min(...timers.map(({ untilMs }) => untilMs)) + app.infrastructure.epochMs - app.nowMs;
+
   return {
     state: timers.length > 0 ? texts.evictedIn({ time: clock(leftMs) }) : texts.down(),
     setting: ofLostReplicas(workload, names),
@@ -140,11 +141,13 @@ export function workloadOutcomes(
       downMs > 0
         ? texts.recovered({ serving, wanted, time: clock(downMs) })
         : texts.serving({ serving, wanted });
+
     return [{ ref, name, serving, state, tone: serving < wanted ? 'degraded' : 'well' }];
   });
 
   const placeOf = ({ state }: WorkloadOutcome) =>
     order.findIndex((name) => state.key.endsWith(`.${name}`));
+
   return rows.sort(
     (a, b) => tones.indexOf(a.tone) - tones.indexOf(b.tone) || placeOf(a) - placeOf(b),
   );

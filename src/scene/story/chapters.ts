@@ -206,6 +206,7 @@ class ChapterList {
     const placed = this.stepsAround(step.atMs)
       .filter((each) => explainerOf(each) === 'scheduling')
       .flatMap(podsOf);
+
     return podsOf(step).every((pod) => placed.includes(pod));
   }
 

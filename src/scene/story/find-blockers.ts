@@ -222,6 +222,7 @@ function* tasksOfReplicas({ object, data }: Effect<'write'>, now: Snapshot): Ite
   // A Deployment replaces its old pods without waiting for their node.
   const pods =
     workload.kind === 'Deployment' && !awaitsStart ? currentPodsOf(app, workload) : workload.pods;
+
   for (const { ref, object: pod } of pods.filter((each) => isActive(each.object))) {
     const { nodeName: machine = '' } = pod.spec;
     if (awaitsStart) yield* tasksOfPod(pod, ref, now);

@@ -177,6 +177,7 @@ function Words({ hasHint }: { readonly hasHint: boolean }) {
 
   const isAtRest =
     !isSkipping && !wait && (motion === undefined || motion.conclusion !== undefined);
+
   return (
     (hasHint || isListed) &&
     isAtRest &&

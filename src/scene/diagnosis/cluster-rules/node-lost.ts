@@ -78,6 +78,7 @@ function describeFate(app: Application, node: Entry<Node>, pods: readonly Entry<
   const isUsual = pods.every(
     (pod) => ofToleration(pod, node.object.spec?.taints ?? []).length === 0,
   );
+
   return isUsual ? texts.evicted({ count }) : texts.evictedLater({ count });
 }
 

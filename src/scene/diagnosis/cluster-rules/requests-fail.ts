@@ -49,6 +49,7 @@ export const requestsFail: Rule = {
       ({ level, field }) =>
         level === 'broken' || (level === 'warning' && field?.includes('targetPort')),
     );
+
     for (const { target, seconds } of recentResults(app, lastingMs)) {
       if (seconds.filter(({ failed }) => failed > 0).length < lastingMs / 1000 - 3) continue;
 

@@ -116,6 +116,7 @@ function describeNode({ work, objects, machines }: Blocker, now: Snapshot): Sent
   const running = objects.filter(
     (ref) => factsOf(now).pod(catalog.find(ref)?.uid ?? '')?.actual === 'running',
   );
+
   return running.length > 0
     ? texts.stillRuns({ names: listByRank(mentionsOf(running, now)) })
     : undefined;

@@ -46,7 +46,7 @@ const silentWorker = {
   lesson: /marks w2 NotReady/,
   recovery: /eviction of .* is canceled/,
   lateLesson: /evicted.*stay Terminating.*still running/s,
-  lateRecovery: /tells the runtime to stop.*removes the pod/s,
+  lateRecovery: /runs the preStop hook.*removes the pod/s,
   after5s: writes('waits at kubelet'),
   // Its old pod still counts as one of the six replicas.
   after90s: { scale: 'waits at kubelet', delete: 'waits at kubelet' },

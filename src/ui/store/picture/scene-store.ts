@@ -116,6 +116,7 @@ export const machineFacts = memoizeByIdentity(
     const processes = all.flatMap(({ name, role }) =>
       role === 'worker' ? [] : (processesByMachine.get(name) ?? []),
     );
+
     return factsOfRecords([...all, ...processes, ...faults.values()]);
   },
 );

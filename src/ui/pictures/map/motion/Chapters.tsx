@@ -139,6 +139,7 @@ function obstaclesIn(map: HTMLElement, zoom: number): readonly Rect[] {
     x: 0,
     y: 0,
   };
+
   return [...map.querySelectorAll(keptClear)].map((element) => {
     const { x, y, width, height } = element.getBoundingClientRect();
     return {
@@ -191,6 +192,7 @@ function Sentence({ map, chapter }: MapProps & { readonly chapter: Chapter }) {
     };
 
     choose();
+
     const afterMove = ({ propertyName }: TransitionEvent) =>
       propertyName === 'transform' && choose();
     wrapper.addEventListener('transitionend', afterMove);
@@ -205,6 +207,7 @@ function Sentence({ map, chapter }: MapProps & { readonly chapter: Chapter }) {
 
   const style = place &&
     actor && { left: place.x, top: place.y, '--tip': `${midX(actor) - place.x}px` };
+
   return (
     <div
       ref={bubble}
