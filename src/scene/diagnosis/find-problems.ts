@@ -433,10 +433,10 @@ function toProblem(app: Application, found: Found): Problem {
     settings: settingsOf(app, found),
     evidence: quote?.evidence ?? evidence ?? quoteObjects(app, found),
     consequences: [
-      ...(unserved ? [unserved] : []),
+      unserved ?? [],
       ...consequences,
       ...(level === 'broken' ? findConsequences(app, refsOf(found)) : []),
-    ],
+    ].flat(),
     places: [{ object: about.ref, field }, ...(against === undefined ? [] : [against])],
     affects: found.affects ?? [],
     commands: found.commands ?? [describe(about)],

@@ -231,12 +231,22 @@ function describeRest(
   return count > 0 ? texts.podsRun({ count }) : undefined;
 }
 
+/** The rules for requests that would fail without any fault. */
+const ownFailures = ['lookup-fails', 'calls-fail', 'wrong-target-port', 'wrong-service-port'];
+
 /**
  * During a fault of the cluster, the user's own app matters more than the demo shop. What follows
  * the headline reads as its effect, so a problem with a cause of its own is set apart.
  */
 function describeOwnTrouble(app: Application, first: Problem, problems: readonly Problem[]) {
-  if (rankApplication(app).demo !== 'background' || !isOfCluster(first)) return undefined;
+  if (!isOfCluster(first)) return undefined;
+
+  const setApart = (problem: Problem | undefined) =>
+    problem && joinSentences([texts.also(), problem.headline], ': ');
+  if (rankApplication(app).demo !== 'background')
+    return setApart(
+      problems.find(({ rule, level }) => level !== 'note' && ownFailures.includes(rule)),
+    );
 
   const own = usersWorkloads(app);
   const separate = problems.filter(
@@ -246,10 +256,7 @@ function describeOwnTrouble(app: Application, first: Problem, problems: readonly
     .filter(({ ref }) => separate.every(({ object }) => object !== ref))
     .filter(({ ref }) => problems.some((each) => isOfCluster(each) && each.affects.includes(ref)));
 
-  return (
-    describeUnserved(app, hit) ??
-    (separate[0] && joinSentences([texts.also(), separate[0].headline], ': '))
-  );
+  return describeUnserved(app, hit) ?? setApart(separate[0]);
 }
 
 /** Pods that have finished or are being deleted aren't expected to be ready. */

@@ -10,7 +10,7 @@ import { parseRef, type Entry, type Ref } from '../view/catalog.ts';
 import { rankApplication } from '../view/subject.ts';
 import { quote, sourceOfPod, type Setting, type Source } from './setting.ts';
 import { ofLostReplicas, ofPinnedPod } from './lost-node.ts';
-import { shortMachine } from '../history/names.ts';
+import { shortMachine, shortList } from '../history/names.ts';
 
 const texts = defineTexts('setting.eviction', {
   tolerates: '`{{setting}}` sets how long a {{name}} pod may stay on a node with this taint.',
@@ -62,10 +62,13 @@ export function ofWaitOnNode(
   if (!isAlone || ofWait.length === 0) return ofWait;
 
   // A shorter wait only shortens the outage, and doesn't help a pod that can't move, so it comes last.
-  const node = shortMachine(pod.object.spec.nodeName ?? '');
+  const nodes = new Set(workload.pods.flatMap(({ object }) => object.spec.nodeName ?? []));
   const pin = ofPinnedPod(app, workload, pod);
   const isOwnCause = pin !== undefined && !pin.field.includes('tolerations');
-  return [isOwnCause ? pin : ofLostReplicas(workload, node), ...ofWait];
+  return [
+    isOwnCause ? pin : ofLostReplicas(workload, shortList([...nodes].map(shortMachine).sort())),
+    ...ofWait,
+  ];
 }
 
 /** For a workload whose pods on `node` the Eviction API has let go. */

@@ -126,8 +126,8 @@ export class RequestOwners {
   private readonly services = new Map<Ref, Endpoints>();
   /** What took away each Node, Service or Service's address that hasn't come back. */
   private readonly deletions = new Map<string, TimedInput>();
-  /** Each ref, IP and address that a Service has ever had. */
-  private readonly serviceAddresses = new Map<string, true>();
+  /** Each ref, IP and address that a Service has ever had, with the write that first gave it. */
+  private readonly serviceAddresses = new Map<string, TimedInput>();
   /** The latest change to each Ingress or HTTPRoute, apart from its status. */
   private readonly routeWrites = new Map<Ref, TimedInput>();
   private policyWrites: readonly PolicyWrite[] = [];
@@ -338,7 +338,11 @@ export class RequestOwners {
 
     const isWrongPort =
       this.serviceAddresses.has(host) && !this.serviceAddresses.has(`${host}:${port}`);
-    if (isWrongPort) return this.ownerOfAddress(this.backendOf(call.from));
+    if (isWrongPort)
+      return latestOf(
+        this.ownerOfAddress(this.backendOf(call.from)),
+        this.serviceAddresses.get(host),
+      );
 
     // A node loses its rules with its power, and has none until its kube-proxy writes them again.
     const node = this.nodeNames.get(call.missingHop ?? host) ?? call.machine;
@@ -698,7 +702,7 @@ export class RequestOwners {
     const remaining = data.isGone ? [] : [ref, ...addressesOf(after)];
 
     for (const key of [...remaining, after?.spec?.clusterIP ?? ''])
-      remember(this.serviceAddresses, key, true);
+      remember(this.serviceAddresses, key, this.serviceAddresses.get(key) ?? timedInput);
     for (const key of remaining) this.deletions.delete(key);
     for (const key of [ref, ...addressesOf(before)])
       if (!remaining.includes(key)) remember(this.deletions, key, timedInput);

@@ -9,7 +9,7 @@ import type { Recent, RequestFailure } from '../../../view/observations.ts';
 import { findConnectionCause } from '../../../causes/connection.ts';
 import { describeConnection } from '../../connections.ts';
 import { measureAnswers } from '../../visitors.ts';
-import { partOfCluster, type Finding, type Rule } from '../../problem.ts';
+import { partOfCluster, type Finding, type Rule, isOfCluster } from '../../problem.ts';
 import {
   concerns,
   dependenciesOf,
@@ -196,7 +196,10 @@ export const callsFail: Rule = {
           path.has(each.ref) &&
           ['starting', 'updating'].includes(healthOf(app, each).health),
       );
-      if (isChanging || causes.some((each) => concerns(each, path))) continue;
+      // A lost node doesn't explain a wrong field.
+      const rivals = request.cause?.fault ? causes.filter((each) => !isOfCluster(each)) : causes;
+      if (isChanging || rivals.some((each) => concerns(each, path))) continue;
+
       causes.push(finding);
       yield finding;
     }

@@ -4,7 +4,7 @@ import { isAlive, isOwn, type Application } from '../../../view/application.ts';
 import { healthOf } from '../../../apps/cards.ts';
 import { examineLookup } from '../../../causes/failed-lookup.ts';
 import { describeLookup } from '../../lookups.ts';
-import type { Rule } from '../../problem.ts';
+import { type Rule, isOfCluster } from '../../problem.ts';
 import {
   concerns,
   dependenciesOf,
@@ -12,6 +12,8 @@ import {
   lastingMs,
   sendsRealRequests,
 } from '../../routes.ts';
+import type { Entry } from '../../../view/catalog.ts';
+import type { Service } from '#api/generated/core-v1.ts';
 
 const texts = defineTexts('problem.lookup-fails', {
   title: '{{name}} can’t resolve {{host}}',
@@ -42,12 +44,18 @@ function hasDnsChanged(
   );
 }
 
+const isStarting = (app: Application, service: Entry<Service> | undefined): boolean =>
+  service !== undefined &&
+  app.selectedBy(service).some((each) => healthOf(app, each).health === 'starting');
+
 export const lookupFails: Rule = {
   name: 'lookup-fails',
   level: 'warning',
   lesson: 'dns',
   *find(app, earlier) {
-    if (hasClusterFault(earlier)) return;
+    const isDuringFault = hasClusterFault(earlier);
+    const others = earlier.filter((each) => each.level !== 'note' && !isOfCluster(each));
+
     for (const lookup of app.observed.lookups) {
       const { client, address: host, error, lastedMs, isOngoing, atMs } = lookup;
       const pod = clientAt(app, client);
@@ -55,6 +63,9 @@ export const lookupFails: Rule = {
       if (pod === undefined || caller === undefined || !isOwn(caller)) continue;
 
       const { cause, service, mayExist, isCertain } = examineLookup(app, host, pod);
+      // A fault can break any lookup, but a name without a Service would fail anyway.
+      if (isDuringFault && (service !== undefined || mayExist === true)) continue;
+
       const isReal = sendsRealRequests(app, pod);
       const isProven = isCertain === true || (isReal && isOngoing && lastedMs >= lastingMs);
       // One failure may be a typo, so it's only a note. It goes when it may no longer be true.
@@ -64,13 +75,9 @@ export const lookupFails: Rule = {
       if (pod.object.spec.hostNetwork === true && service === undefined) continue;
 
       const related = new Set([caller.ref, ...(service ? dependenciesOf(app, service) : [])]);
-      if (earlier.some((each) => each.level !== 'note' && concerns(each, related))) continue;
+      if (others.some((each) => concerns(each, related))) continue;
       // The members of a set look each other up while they start.
-      if (
-        service !== undefined &&
-        app.selectedBy(service).some((each) => healthOf(app, each).health === 'starting')
-      )
-        continue;
+      if (isStarting(app, service)) continue;
 
       const certainty = isProven ? 'known' : 'assumed';
       yield {
