@@ -201,6 +201,31 @@ const hasLostPower = (snapshot: Snapshot, node: string, sinceMs = snapshot.atMs)
     moment.records('machine').some(({ name, on }) => name === node && !on),
   );
 
+function tolerationClock(
+  snapshot: Snapshot,
+  pod: Pod,
+  {
+    isAway,
+    taintedMs,
+    givenUpMs,
+  }: { isAway: boolean; taintedMs: number | undefined; givenUpMs: number | undefined },
+) {
+  const eviction = factsOf(snapshot).timer(
+    'toleration',
+    `${pod.metadata.namespace}/${pod.metadata.name}`,
+  );
+  // A story shows the taint just before the controller starts its timer.
+  const isTolerating =
+    isAway && (eviction !== undefined || snapshot.atMs - (taintedMs ?? 0) < inFlightMs);
+
+  return {
+    durationMs: (tolerationSecondsOf(pod) ?? 0) * 1000,
+    startedMs: isTolerating || givenUpMs !== undefined ? taintedMs : undefined,
+    dueMs: eviction?.untilMs,
+    endedMs: givenUpMs,
+  };
+}
+
 export function clocksModel(
   snapshot: Snapshot,
   { node, sinceMs, focus }: ClocksSubject,
@@ -235,18 +260,8 @@ export function clocksModel(
       object?.metadata.deletionTimestamp !== undefined,
   )?.atMs;
   const facts = factsOf(snapshot);
-  const eviction = facts.timer(
-    'toleration',
-    `${shown?.pod.metadata.namespace}/${shown?.pod.metadata.name}`,
-  );
-  // A story shows the taint just before the controller starts its timer.
-  const isTolerating = isAway && (eviction !== undefined || nowMs - (taintedMs ?? 0) < inFlightMs);
-  const toleration = shown && {
-    durationMs: (tolerationSecondsOf(shown.pod) ?? 0) * 1000,
-    startedMs: isTolerating || givenUpMs !== undefined ? taintedMs : undefined,
-    dueMs: eviction?.untilMs,
-    endedMs: givenUpMs,
-  };
+  const toleration =
+    shown && tolerationClock(snapshot, shown.pod, { isAway, taintedMs, givenUpMs });
   const { graceMs } = monitor.data;
   const lastMs = (taintedMs ?? originMs + graceMs) + (toleration?.durationMs ?? 0);
   const isCounting = isAway && facts.etcd.state !== 'no-majority';
