@@ -31,12 +31,15 @@ import { parseRef } from '../view/catalog.ts';
 import { describeOutages } from '../view/infrastructure.ts';
 import type { Snapshot } from '../view/snapshot.ts';
 import type { Mechanism } from './mechanism.ts';
+import { etcdRef } from '../story/result.ts';
+import { memoizeByIdentity } from '#api/meta/memoize.ts';
 
 const texts = defineTexts('outcome', {
   outside: "Kubernetes doesn't manage this machine, and can't repair it.",
   over: 'This fault is over.',
   updated: 'The new version has {{ready}} of {{wanted}}.',
   serving: '{{serving}}/{{wanted}} serving',
+  earlier: 'Earlier',
   wasReady: { one: '{{names}} was Ready', other: '{{names}} were Ready' },
   wasNotReady: { one: '{{names}} was NotReady', other: '{{names}} were NotReady' },
 });
@@ -211,11 +214,35 @@ export function commandOutcome(
     : end?.sentence;
 }
 
+const troubledNamespaces = memoizeByIdentity((app: Application) => {
+  const problems = findProblems(app).filter(({ level }) => level !== 'note');
+  return new Set(problems.map(({ object }) => parseRef(object).namespace));
+});
+
+/** Whether a result told of trouble, and its objects have none now. */
+function hasRecovered(
+  { tone, about = [] }: Result,
+  app: Application,
+  workloads: readonly Workload[],
+): boolean {
+  const wasUnwell = tone === 'bad' || (tone === 'neutral' && workloads.length > 0);
+  if (!wasUnwell || about.length === 0) return false;
+  if (workloads.some((each) => healthOf(app, each).health !== 'ready')) return false;
+
+  // The problem may have been a neighbor's, such as the Service of a workload that was scaled to 0.
+  return about.every((ref) => !troubledNamespaces(app).has(parseRef(ref).namespace));
+}
+
 /** What an entry's badge says instead, if the status that it quotes no longer holds. */
-export function correctResult({ tone, about = [] }: Result, now: Snapshot): Result | undefined {
+export function correctResult(result: Result, now: Snapshot): Result | undefined {
+  const { tone, about = [] } = result;
   const facts = factsOf(now);
+  const asPast = { tone, label: joinSentences([texts.earlier(), result.label], ': ') };
+  if (about.includes(etcdRef)) return facts.etcd.state === 'led' ? asPast : undefined;
+
   const nodes = about.map(parseRef).flatMap(({ kind, name }) => (kind === 'Node' ? name : []));
-  if (nodes.length > 0 && (tone === 'good' || tone === 'bad')) {
+  const isOfProblem = result.label.key === 'title.result.problem';
+  if (nodes.length > 0 && !isOfProblem && (tone === 'good' || tone === 'bad')) {
     const holds = nodes.every(
       (node) => (facts.node(node).reported === 'True') === (tone === 'good'),
     );
@@ -234,7 +261,7 @@ export function correctResult({ tone, about = [] }: Result, now: Snapshot): Resu
       ({ actual, node }) =>
         actual === 'down' || facts.node(node).isCutOff || facts.node(node).reported === 'Unknown',
     );
-  if (!hasLostPod) return undefined;
+  if (!hasLostPod) return hasRecovered(result, app, workloads) ? asPast : undefined;
 
   const counts = workloads.map((each) => workloadFacts(app, each));
   const label = texts.serving({

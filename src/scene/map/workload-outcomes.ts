@@ -28,7 +28,7 @@ const texts = defineTexts('workload-outcome', {
     one: 'Down until {{nodes}} returns',
     other: 'Down until one of {{nodes, and}} returns',
   },
-  untilControlPlane: 'Down until the control plane is back',
+  untilControlPlane: 'Down at least until the control plane is back',
   evictedIn: 'Down, and evicted in {{time}}',
   goneSoon: 'Down, and gone after the eviction',
   gone: 'Gone',

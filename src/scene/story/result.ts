@@ -60,6 +60,9 @@ const waits = defineTexts('title.result.waiting', {
   node: 'Waiting for a node',
 });
 
+/** What a result about the quorum is `about`. */
+export const etcdRef = refOf('Cluster', '', 'etcd');
+
 export function waitingResult(blocker: Blocker | undefined): Result | undefined {
   if (blocker === undefined) return undefined;
 
@@ -121,7 +124,7 @@ export function writeResult(
   const isDeleted = [...objects.values()].every(({ isGone }) => isGone);
   // "Stored" or "3/3 Ready" would leave it to the color to say that something is wrong.
   if (hasProblem && !isDeleted && statuses.every(({ isSettled }) => isSettled))
-    return { tone: 'bad', label: texts.problem() };
+    return { tone: 'bad', label: texts.problem(), about: [...objects.keys()] };
 
   const plainTone = hasProblem ? 'bad' : 'neutral';
   if (first === undefined)
@@ -201,7 +204,7 @@ function controlPlaneResult(
     return { tone: 'good', label: needed > 1 ? texts.quorumBack() : texts.restored() };
   if (fault.data.isRepair || before.length < needed) return undefined;
   if (after.length < needed)
-    return { tone: 'bad', label: needed > 1 ? texts.quorumLost() : texts.down() };
+    return { tone: 'bad', label: needed > 1 ? texts.quorumLost() : texts.down(), about: [etcdRef] };
 
   const elected = effectsOf(effects, 'etcd.role').filter(({ data }) => data.role === 'leader');
   const successors = [...elected, ...effectsOf(effects, 'lease.acquired')];

@@ -123,7 +123,7 @@ export interface Result {
   readonly label: Sentence;
   /** A `bad` result that may change too, because the work was held up and may yet recover. */
   readonly isProvisional?: true;
-  /** The workloads or the Nodes whose status the label quotes, so that it can be checked later. */
+  /** The objects whose status the label quotes, so that it can be checked later. */
   readonly about?: readonly Ref[];
 }
 

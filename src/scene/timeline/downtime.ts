@@ -23,18 +23,23 @@ export function measureDowntime(
 ): number {
   const pods = [...(timeline.workloads.get(workload)?.pods ?? [])];
   const nodes = nodesAmong(now.infrastructure.machines);
-  const isServedAt = (atMs: number) => {
+  const isServedAt = (atMs: number, marks = ['ready']) => {
     const cutOff = faults.activeAt(atMs).flatMap(({ rule }) => (rule ? cutOffBy(rule, nodes) : []));
     return pods.some(({ states, node }) => {
       const state = valueAt(states, atMs);
-      return state?.mark === 'ready' && !state.isDown && !cutOff.includes(node);
+      return (
+        state !== undefined && marks.includes(state.mark) && !state.isDown && !cutOff.includes(node)
+      );
     });
   };
 
   const changes = [...edgesOf(faults.all), ...timesOf(...pods.map(({ states }) => states))]
     .filter((atMs) => atMs >= period.fromMs && atMs <= now.atMs)
     .sort((a, b) => a - b);
-  const fromMs = changes.find((atMs) => atMs < period.toMs && !isServedAt(atMs));
+  // A Service without a ready pod falls back on those that are terminating.
+  const fromMs = changes.find(
+    (atMs) => atMs < period.toMs && !isServedAt(atMs, ['ready', 'terminating']),
+  );
   if (fromMs === undefined) return 0;
 
   return (changes.find((atMs) => atMs > fromMs && isServedAt(atMs)) ?? now.atMs) - fromMs;

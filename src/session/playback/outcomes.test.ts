@@ -19,9 +19,15 @@ function open(run: Run = { ...shopRun(), inputs: [] }) {
 
     const diff = { added: [], updated: [], removed: [] };
     const moment = { entries: activity.all, chosen: undefined, atMs, diff, realMs: undefined };
-    const { sentence, closeUp, workloads = [] } = new Outcomes(live.scene).take(moment) ?? {};
+    const {
+      sentence,
+      closeUp,
+      workloads = [],
+      results = {},
+    } = new Outcomes(live.scene).take(moment) ?? {};
     const rows = workloads.map(({ name, state }) => `${name}: ${say('en', state)}. `).join('');
-    return { text: sentence && rows + say('en', sentence), ...closeUp };
+    const badges = Object.values(results).map(({ label }) => say('en', label));
+    return { badges, text: sentence && rows + say('en', sentence), ...closeUp };
   };
 
   /** Performs the action, if there is one, and returns what is shown this much later. */
@@ -123,4 +129,32 @@ it("doesn't take the user's own namespace shop for the demo", () => {
   after(5);
   after(10, 'off w2-k8s');
   expect(activity.all.at(-1)?.costs).toMatchObject([{ isDemo: false }, { isDemo: false }]);
+});
+
+it('marks a bad result as an earlier one once its trouble is over', () => {
+  const { after } = open();
+  after(40, 'kubectl -n shop scale deployment catalog --replicas=0');
+  expect(after(0).badges).toEqual([]);
+  expect(after(40, 'kubectl -n shop scale deployment catalog --replicas=2').badges).toEqual([
+    'Earlier: Has a problem',
+  ]);
+
+  after(5, 'off m1-k8s');
+  expect(after(5, 'off m2-k8s').badges).toHaveLength(1);
+  expect(after(30, 'on m1-k8s').badges).toContain('Earlier: Quorum lost');
+});
+
+it("keeps a deleted Service's problem beside a lost worker, and blames its successor's wrong port", () => {
+  const { bench, activity, after } = open();
+  const healthLine = () => bench.apps().health.line.map((each) => say('en', each));
+  after(5, 'traffic web.shop:80 5');
+  after(20, 'kubectl -n shop delete service cart');
+  after(70, 'off w3-k8s');
+  expect(healthLine()).toEqual(['w3 is powered off', 'Also: web can’t resolve cart']);
+
+  after(60, 'kubectl -n shop expose deployment cart --port=80');
+  expect(healthLine()[1]).toMatch(/^Also: .*cart/);
+  expect(
+    activity.all.at(-1)?.costs?.map(({ failed, isMeanwhile }) => failed > 0 && !isMeanwhile),
+  ).toEqual([true]);
 });

@@ -7,7 +7,8 @@ import { usePage } from '../../store/use-page.ts';
 import css from './activity.module.css';
 
 const texts = defineTexts('cost', {
-  lost: '{{service}} lost {{failed, number}} of {{sent, number}} requests over {{time}}',
+  // With two causes at once, each entry has only its own share.
+  lost: '{{service}} lost {{failed, number}} of {{sent, number}} requests to this, over {{time}}',
   answered: '{{service}} answered all {{sent, number, request|requests}}',
   answeredWith:
     '{{service}} answered all {{sent, number, request|requests}}, including with HTTP {{code}}',

@@ -204,7 +204,9 @@ export function MapView(props: MapViewProps) {
   const isPast = useRun((run) => run.past);
   const hasStory = useStory((state) => state.openStory !== undefined);
   const hasSpotlight = useStory(isSpotlit);
-  const isFault = useStory(({ motion, openStory }) => (openStory?.story ?? motion)?.line === '');
+  const spotlight = useStory(({ motion, openStory }) =>
+    (openStory?.story ?? motion)?.line === '' ? 'fault' : 'change',
+  );
   const isHeld = useLesson(holdsTime);
   const isPaused = useFreezeOnPause(wrapper);
   const events = useElementEvents(quiet);
@@ -218,7 +220,7 @@ export function MapView(props: MapViewProps) {
       style={{ left, top, right, bottom }}
       data-past={isPast && !hasStory && !isHeld}
       data-paused={isPaused}
-      data-spotlight={hasSpotlight ? (isFault ? 'fault' : 'change') : undefined}
+      data-spotlight={hasSpotlight ? spotlight : undefined}
       data-steady={isSteady}
       data-needs-height={neededHeight(layout, height)}
       data-layer={content.details?.layer ?? 'status'}
