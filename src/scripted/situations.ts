@@ -24,6 +24,12 @@ const texts = defineTexts('situation', {
   rolling: 'The rollout starts new pods and stops old ones.',
   recreating: 'The old pods have stopped, and the new version is still starting.',
 
+  // One caption has to hold both before the taint and while its timer runs.
+  tolerating: {
+    one: '{{names}} is marked NotReady. Its pods stay at least until their toleration runs out.',
+    other:
+      '{{names, and}} are marked NotReady. Their pods stay at least until their toleration runs out.',
+  },
   evicted: 'Pods are evicted from {{names, and}}, and their replacements start elsewhere.',
   replacing: 'A new pod starts for each one that was deleted.',
   stopping: "A deleted pod's containers stop, and then the pod is removed.",
@@ -68,6 +74,12 @@ function ofControlPlane(before: Records, now: Records): Situation | undefined {
   if (components?.name === 'failover') return components;
 
   const etcd = describeEtcd(facts, earlier);
+  // A master that has just booted needs a moment to start its member.
+  const isReturning = facts.etcd.members.some(
+    (name) => earlier.isDown(name) && !facts.isDown(name) && !facts.etcd.together.includes(name),
+  );
+  if (isReturning) return { ...etcd, isPassing: true };
+
   const isSameSize = facts.etcd.together.length === earlier.etcd.together.length;
   if (isSameSize && (etcd.name === 'minority' || etcd.name === 'quorum')) return undefined;
   return { ...etcd, isPassing: etcd.name === 'election' || components?.name === 'changing' };
@@ -170,7 +182,13 @@ function ofWorkers(before: Records, now: Records): Situation | undefined {
   const isEvictable = (pod: PodRecord) =>
     lost.includes(pod.node) && isStaying(pod) && pod.owner?.kind !== 'DaemonSet';
   const isPassing = podsOf(workloadsIn(now)).some(isEvictable);
-  return { ...state, name: isPassing ? 'tolerating' : 'lost', isPassing };
+  if (!isPassing) return { ...state, name: 'lost' };
+
+  return {
+    name: 'tolerating',
+    sentence: texts.tolerating(listOf(lost.map(shortMachine))),
+    isPassing,
+  };
 }
 
 /** While pods come and go. `old` and `pods` are those of the changed workloads, before and now. */
