@@ -163,7 +163,7 @@ export function OverviewTab({ id, record, sentence, overview, hasPictures, links
       </p>
       {!(closeUp && selfContained.includes(closeUp.name)) && (
         <Facts
-          facts={[...mainFacts, ...imageFacts(scene, record)]}
+          facts={[...mainFacts, ...imageFacts(scene, overview && record)]}
           links={links}
           isPresent={isPresent === true}
         />

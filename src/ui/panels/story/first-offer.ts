@@ -8,6 +8,7 @@ import { rankScene, type SceneState } from '../../store/picture/scene-store.ts';
 import { parseRef, type Ref } from '#scene/view/catalog.ts';
 import { ranks } from '#scene/view/subject.ts';
 import type { Site } from '#scene/view/sites.ts';
+import { countReady } from '#scene/view/pod-look.ts';
 
 export const visitorsWay = defineText(
   'visitors.way',
@@ -49,7 +50,7 @@ const powerOffOther = defineText(
  */
 export function harderFailure(scene: SceneState, revived: string): Offer | undefined {
   const shop = [...scene.pods.values()].filter(rankScene(scene).isDemo);
-  const isWhole = shop.every(({ mark, node }) => mark === 'ready' && scene.machines.get(node)?.on);
+  const isWhole = countReady(shop) === shop.length;
   const [lone] = lonePods(shop);
   const wasSpare = scene.machines.get(revived)?.role === 'worker' && revived !== lone?.node;
   if (lone === undefined || !isWhole || !wasSpare) return undefined;
