@@ -110,7 +110,7 @@ export function writeShownFiles(page: Page, line: string, terminal: TerminalId):
   const isAtLaptop = placeOf(terminal).machine === 'laptop' && terminal !== browserTerminal;
   if (!isFreePlay || !isAtLaptop || !mayUseFiles(line)) return [];
 
-  const unwritten = files.takeUnwritten();
+  const unwritten = files.takeUnwritten(line);
   if (unwritten.length > 0) page.errors.catch(saveFiles(page, unwritten));
   return unwritten.map(({ name }) => name);
 }

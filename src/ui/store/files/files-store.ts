@@ -2,7 +2,7 @@
 // go to. Unsaved text is in drafts.ts.
 import type { HomeFile } from '#actions/command.ts';
 import { home } from '#actions/home.ts';
-import type { Drafts, DraftStore } from './drafts.ts';
+import { findUnsavedIn, type Drafts, type DraftStore } from './drafts.ts';
 import { isLive, type RunStore } from '../player/run-store.ts';
 import type { SessionClient } from '../connection/session-client.ts';
 import type { TerminalStore } from '../terminal/terminal-store.ts';
@@ -105,8 +105,11 @@ export class FilesStore extends Store<FilesState> {
     return tabsOf(this.state, this.drafts.state);
   }
 
-  /** The open examples and new files that were never on the laptop. The caller must write them. */
-  takeUnwritten(): readonly HomeFile[] {
+  /**
+   * The open examples and new files that were never on the laptop. The caller must write them.
+   * What the user has typed stays unsaved, unless the shell command `line` names that file.
+   */
+  takeUnwritten(line: string): readonly HomeFile[] {
     // A run that is still being replayed may have files with the same names.
     const run = this.run.state;
     const isNewCluster = run.isRecorded && this.saver.sourceRecord === undefined;
@@ -119,8 +122,11 @@ export class FilesStore extends Store<FilesState> {
     );
     for (const path of paths) this.written.add(path);
 
-    const texts = this.texts();
-    return paths.map((path) => ({ name: nameOf(path), text: texts[path] ?? '' }));
+    const named = findUnsavedIn(line, this.drafts.state);
+    return paths.map((path) => {
+      const texts = nameOf(path) === named ? this.texts() : samples;
+      return { name: nameOf(path), text: texts[path] ?? '' };
+    });
   }
 
   /** Opens a tab. `sample` is its text if the laptop has no such file. */
