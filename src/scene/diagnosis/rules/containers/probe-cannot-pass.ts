@@ -55,7 +55,8 @@ export const probeCannotPass: Rule = {
             ? texts.portName({ container: container.name, port })
             : text(failure.params),
           repair: repairProbe(workload, [...field, `${kind}Probe`], failure),
-          why: closeUpOfPod('life', pod),
+          // A liveness probe that can't be run leaves the pod's life looking healthy.
+          why: isBlocking ? closeUpOfPod('life', pod) : undefined,
           commands: [describe(pod)],
         };
         break;
