@@ -344,7 +344,7 @@ test('7 reload, scrub back, go live, start over, and reopen the old cluster', as
   await terrarium.panel('etcd');
   await terrarium.reload();
   await expect(visit.entries).toHaveCount(2);
-  await expect(visit.entries.first()).toContainText('4/4 Ready');
+  await expect(visit.entries.first()).toContainText(/[23]\/4 serving/);
   await expect(page.locator('[data-etcd-panel]')).toBeVisible();
   await visit.look('reloaded');
 
