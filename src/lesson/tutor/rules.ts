@@ -415,6 +415,10 @@ function attemptFellShort(evidence: Evidence): Remark | undefined {
   const { last, deviations, remaining } = progress;
   if (last === undefined || !deviations.includes(last)) return undefined;
 
+  // What the solution runs inside `$(…)`, a person runs first, to copy its output.
+  const inner = `$(${lineOf(last.command)})`;
+  if (remaining.some(({ command }) => lineOf(command)?.includes(inner))) return undefined;
+
   // No change completes a step that still asks the learner to look at something.
   if (remaining.some(({ command }) => isReading(lineOf(command) ?? ''))) return undefined;
   return (last.exitCode ?? 0) === 0 ? { sentence: texts.notEnough() } : undefined;
