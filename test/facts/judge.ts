@@ -87,7 +87,10 @@ const findFailures = ({ problems }: Screen, oracle: Oracle) =>
       });
     });
 
-/** Whether a write from the laptop succeeds within a second. */
+/** A write also waits for those that are queued before it. */
+const fsyncsPerWrite = 4;
+
+/** Whether a write from the laptop succeeds within a second, and the time that slowed disks need. */
 function tryWrite(run: RecordedRun): boolean {
   const args = ['-c', 'kubectl create configmap probe'];
   const shell = run.world.spawn('laptop', {
@@ -96,7 +99,12 @@ function tryWrite(run: RecordedRun): boolean {
     env: { HOME: '/root' },
     privileged: true,
   });
-  run.advance(run.nowMs + 1000);
+
+  const fsyncMs = Math.max(
+    0,
+    ...run.run.inputs.map(({ command }) => (command.do === 'fsync' ? command.ms : 0)),
+  );
+  run.advance(run.nowMs + 1000 + fsyncsPerWrite * fsyncMs);
   return shell.exit?.code === 0;
 }
 
