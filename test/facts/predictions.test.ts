@@ -31,7 +31,9 @@ function drawApp(seed: number): readonly object[] {
       {},
       { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: name } }] },
       { volumes: [{ name: 'data', hostPath: { path: `/srv/${name}` } }] },
-      { nodeSelector: pick<object>(random, [{ [hostname]: node }, { 'kubernetes.io/os': 'linux' }]) },
+      {
+        nodeSelector: pick<object>(random, [{ [hostname]: node }, { 'kubernetes.io/os': 'linux' }]),
+      },
       { tolerations: [{ ...unreachable, tolerationSeconds: pick(random, [undefined, 60, 600]) }] },
     ];
     const containers = [{ name: 'app', image: 'nginx' }];

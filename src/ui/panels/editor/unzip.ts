@@ -43,7 +43,8 @@ export async function unzip(
   let count = 0;
   for await (const entry of reader.getEntriesGenerator()) {
     const size = Math.max(entry.compressedSize, entry.uncompressedSize);
-    if (!entry.directory && !nameOf(entry).endsWith('/') && admits(nameOf(entry), size)) admitted.push(entry);
+    if (!entry.directory && !nameOf(entry).endsWith('/') && admits(nameOf(entry), size))
+      admitted.push(entry);
     if (++count % entriesPerTask === 0) await new Promise((resolve) => setTimeout(resolve));
   }
 
