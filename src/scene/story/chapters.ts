@@ -11,7 +11,7 @@ const texts = defineTexts('chapter', {
   etcd: 'etcd stores it as the desired state.',
   controllers: 'The controllers notice it, and create the pods.',
   scheduler: 'The scheduler picks nodes for the new pods.',
-  kubelet: "Each node's kubelet begins to start its new pods.",
+  kubelet: 'The kubelets begin to start the new pods.',
   started: 'The kubelet starts each new pod, and reports when it is Ready.',
   replaced: 'As new pods become Ready, old ones stop.',
 });

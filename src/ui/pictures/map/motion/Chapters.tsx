@@ -26,10 +26,15 @@ import css from './chapters.module.css';
 const gap = 10;
 const twoLinesHeight = 60;
 
-/** What the sentence must not cover. It never reaches the rows, so this leaves out their pods. */
+/** What the sentence must not cover. */
 const keptClear = [
   '[data-acting]',
   '[data-program]:not([data-light="dim"])',
+  '[data-pod]:not([data-light="dim"][data-pod-look="ready"])',
+  '[data-spotlight="fault"] [data-pod]',
+  '[data-pods]',
+  '[data-state="failing"]',
+  '[data-empty="true"]',
   '[data-token]',
   '[data-countdown]',
   '[data-chapter-numbers]',
@@ -130,7 +135,9 @@ function placesAround(actor: Rect, w: number, h: number, { width, window }: MapL
 
   return [gap, 3 * gap, 5 * gap]
     .flatMap(atDistance)
-    .filter((each) => each.x >= 0 && each.y >= 0 && each.x + w <= width && each.y + h <= window.y);
+    .filter(
+      (each) => each.x >= 0 && each.y >= 0 && each.x + w <= width && each.y + h <= bottom(window),
+    );
 }
 
 /** The rectangles of `keptClear`, in the layout's pixels. */
@@ -181,7 +188,16 @@ function Sentence({ map, chapter }: MapProps & { readonly chapter: Chapter }) {
 
     const choose = () => {
       const { offsetWidth: w, offsetHeight: h } = element;
-      const obstacles = [...obstaclesIn(wrapper, layout.fit.zoom), ...pathsOf(layout, arrows)];
+      // The other kubelets or etcd members may act later in the same chapter.
+      const { program } = layout.tiles.find((tile) => tile === actor) ?? {};
+      const peers = layout.tiles.filter(
+        (tile) => tile.program === program && /^(kubelet|etcd)$/.test(program ?? ''),
+      );
+      const obstacles = [
+        ...peers,
+        ...obstaclesIn(wrapper, layout.fit.zoom),
+        ...pathsOf(layout, arrows),
+      ];
       const places = actor && h <= twoLinesHeight ? placesAround(actor, w, h, layout) : [];
       const free = places.filter((each) =>
         obstacles.every((other) => overlap({ ...each, w, h }, other) === 0),
