@@ -50,7 +50,8 @@ export function ClassDialog() {
           { title: say(lessonLabels['write.title']()), body: <Write /> },
         ]}
       />
-      <OfflineChoice />
+      {/* The lessons make the dialog taller, which would move its button away from a click. */}
+      {library !== undefined && <OfflineChoice />}
     </DialogFrame>
   );
 }
