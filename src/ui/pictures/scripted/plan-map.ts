@@ -74,6 +74,7 @@ function contentOf(
     details,
     involvedMachines: failingMachines(scene),
     involvedPods: new Set(),
+    namedLoops: [],
     timedPods: new Set(timedPodsOf(scene)),
     outside: [],
     demo: undefined,

@@ -3,6 +3,7 @@ import type { Sentence } from '#actions/text.ts';
 import type { MachineRecord } from '#scene/history/records.ts';
 import type { MapDetails } from '#scene/map/details.ts';
 import type { Focus } from '#scene/map/focus.ts';
+import type { ElementId } from '#scene/story/story.ts';
 import type { Row } from './rows.ts';
 
 export interface MapContent {
@@ -16,6 +17,8 @@ export interface MapContent {
   readonly involvedMachines: readonly string[];
   /** The ids of the system pods that must be visible. */
   readonly involvedPods: ReadonlySet<string>;
+  /** The control loops that get the room for their name if a master can't name both of its own. */
+  readonly namedLoops: readonly ElementId[];
   /** The ids of the pods that have a countdown. */
   readonly timedPods: ReadonlySet<string>;
   /** The registries and cloud APIs to show, most important first. */

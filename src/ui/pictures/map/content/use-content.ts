@@ -19,6 +19,7 @@ import { machineOfElement } from '../motion/routes.ts';
 import { rowsOf, withComing, type Row } from './rows.ts';
 import { strayProcessesOf, strayRowOf } from './stray-pods.ts';
 import { useLanguage } from '../../../i18n/set-up.ts';
+import { namedLoopsOf } from './named-loops.ts';
 import { timedPodsOf } from './timers.ts';
 import { useAppClient } from '../light.ts';
 import { countReady } from '#scene/view/pod-look.ts';
@@ -145,6 +146,18 @@ function hostsByRank(rows: readonly Row[], scene: SceneState): readonly string[]
   return [...new Set(ranked.flatMap(({ pods }) => pods.map(({ node }) => node)))];
 }
 
+/** A chapter lights only its actor, so the room doesn't change hands with each of its hops. */
+function useNamedLoops(pointedAt: readonly ElementId[]): readonly ElementId[] {
+  const lit = useStory(
+    useShallow(({ motion, pointedChapter }) => {
+      const actor = (motion?.hop ? motion.hop.chapter : pointedChapter)?.actor;
+      return actor === undefined ? pointedAt : [actor];
+    }),
+  );
+
+  return useSame(useScene(useShallow((scene) => namedLoopsOf(scene, lit))));
+}
+
 export const hasVisitors = ({ traffic }: SceneState): boolean =>
   [...traffic.values()].some(({ ratePerSecond }) => ratePerSecond > 0);
 
@@ -160,6 +173,7 @@ export function useMapContent(isQuiet: boolean): MapContent {
 
   const pointedAt = usePointedAt();
   const acting = useStory(({ motion }) => motion?.hop?.acting);
+  const namedLoops = useNamedLoops(pointedAt);
   const needed = useLesson((state) => state.machines);
   const failing = useScene(useShallow(failingMachines));
   const timed = useScene(useShallow(timedPodsOf));
@@ -206,6 +220,7 @@ export function useMapContent(isQuiet: boolean): MapContent {
         ...(mayShare ? hostsByRank(rows, scene.state) : []),
       ],
       involvedPods: new Set(systemPods),
+      namedLoops,
       timedPods: new Set(timed),
       outside,
       demo: isDemo ? demoNamespace : undefined,
@@ -224,6 +239,7 @@ export function useMapContent(isQuiet: boolean): MapContent {
     details,
     outside,
     systemPods,
+    namedLoops,
     needed,
     failing,
     timed,

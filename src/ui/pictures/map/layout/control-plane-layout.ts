@@ -1,12 +1,16 @@
 // Places the top of the map: the control plane's machines, their components and the edges between
 // them.
 import type { MachineRecord } from '#scene/history/records.ts';
+import { showsComponent } from '#scene/map/focus.ts';
 import { componentElementId } from '#scene/story/story.ts';
-import type { Form } from '../content/content.ts';
-import { bottom, bottomOf, curve, leftOf, midX, midY, right, rightOf } from './geometry.ts';
+import { pictureLabels } from '../../labels.ts';
+import type { Form, MapContent } from '../content/content.ts';
+import { controlLoops } from '../machines/looks.ts';
+import { bottom, bottomOf, clamp, curve, leftOf, midX, midY, right, rightOf } from './geometry.ts';
 import { rounded, topOf, type Line, type Rect } from './geometry.ts';
 import { insetOf, keepTiles, spread, type Band, type Box, type Edge, type Frame } from './plan.ts';
 import type { Heading, Tile } from './plan.ts';
+import { measure } from './wrap.ts';
 
 export interface ControlPlaneBand extends Band {
   readonly height: number;
@@ -28,6 +32,8 @@ const maxBoxWidth = 340;
 const folded = { maxWidth: 440, minWidth: 76, height: 62, markHeight: 24 };
 /** Below this width, the control plane also takes the space of its rows' labels. */
 const minLabeledWidth = 104;
+/** The narrowest tiles that hold an icon, and the word `etcd`. */
+const leastWidths = { icon: 22, etcd: 32 };
 
 export const emptyBand: ControlPlaneBand = {
   boxes: [],
@@ -93,14 +99,47 @@ const edgesToExternal = (api: Tile, members: readonly Tile[], mastersY: number):
     return { from: api, to, line: [start, ...crossing, bottomOf(to)], kind: 'optional' };
   });
 
+/** The width of a tile that holds either control loop's name. */
+const loopNameWidth = ({ say }: MapContent): number =>
+  1 + Math.max(...controlLoops.map((loop) => measure(say(pictureLabels[`part.${loop}`]()), true)));
+
+/** The two control loops share `room` evenly, unless that names neither and one of them should be named. */
+function loopWidths(box: Box, room: number, content: MapContent): readonly number[] {
+  const named = controlLoops.find((program) =>
+    content.namedLoops.includes(componentElementId(box.machines[0], program)),
+  );
+  const needed = loopNameWidth(content);
+  const isUneven = named !== undefined && needed > room / 2 && needed + leastWidths.icon <= room;
+  if (!isUneven) return [room / 2, room / 2];
+
+  const wide = Math.min(needed + 6, room - leastWidths.icon);
+  return controlLoops.map((program) => (program === named ? wide : room - wide));
+}
+
+/** Tiles side by side from the top left of `area`, with these programs and widths. */
+function tilesAlong(
+  box: Box,
+  area: Rect,
+  gap: number,
+  programs: readonly string[],
+  widths: readonly number[],
+) {
+  let x = area.x;
+  return programs.map((program, index) => {
+    const tile = tileIn(box, program, { ...area, x, w: widths[index] ?? 0 });
+    x = right(tile) + gap;
+    return tile;
+  });
+}
+
 /** The API server at `y`, with the scheduler and the controller manager below it. */
 function serversIn(
   box: Box,
   y: number,
   loopsY: number,
   heights: Heights,
-  programs: readonly string[],
   isAlone: boolean,
+  content: MapContent,
 ) {
   const inset = insetOf(box);
   const api = tileIn(box, 'kube-apiserver', {
@@ -112,16 +151,17 @@ function serversIn(
 
   // The API server's own edge leaves through the gap between the two, and so may kubectl's.
   const gap = isAlone ? 44 : Math.min(8, 1.5 * inset);
-  const places = spread(api.x, right(api), isAlone ? 2 : programs.length, gap, Infinity);
-  const loops = programs.map((program, index) => {
-    const { x = 0, w = 0 } = places[index] ?? {};
-    return tileIn(box, program, { x, y: loopsY, w, h: heights.loops });
-  });
+  const programs = controlLoops.filter((program) => showsComponent(content.focus, program));
+  const widths = isAlone || programs.length === 2 ? loopWidths(box, api.w - gap, content) : [api.w];
+  const area = { x: api.x, y: loopsY, w: api.w, h: heights.loops };
+  const loops = tilesAlong(box, area, gap, programs, widths);
   const edges = loops.map((loop) =>
     standing(loop, api, [topOf(loop), { x: midX(loop), y: bottom(api) }]),
   );
 
-  return { api, loops, edges };
+  const [first, second] = loops;
+  const exitX = first && second ? right(first) + gap / 2 : midX(api);
+  return { api, loops, edges, exitX };
 }
 
 /**
@@ -133,8 +173,9 @@ export function layoutControlPlane(
   etcdMachines: readonly MachineRecord[],
   { width, side, gap }: Frame,
   form: Form,
-  isShown: (program: string) => boolean,
+  content: MapContent,
 ): ControlPlaneBand {
+  const isShown = (program: string) => showsComponent(content.focus, program);
   const heights = form === 'roomy' && etcdMachines.length === 0 ? roomy : compact;
   const widest = Math.max(masters.length, etcdMachines.length);
   const hasLabels = (width - side) / widest >= minLabeledWidth;
@@ -148,24 +189,16 @@ export function layoutControlPlane(
   const etcdBoxes = rowOf(etcdMachines, top, heights.header + heights.etcd + heights.padding);
   const [firstEtcdBox] = etcdBoxes;
   const mastersY = firstEtcdBox === undefined ? top : bottom(firstEtcdBox) + 22;
-  const loopPrograms = ['kube-scheduler', 'kube-controller-manager'].filter(isShown);
   const spaceFor = (h: number, isThere: boolean) => (isThere ? h + heights.gap : 0);
   const apiOffset = heights.header + spaceFor(heights.etcd, !firstEtcdBox && isShown('etcd'));
   const loopsOffset = apiOffset + spaceFor(heights.api, isShown('kube-apiserver'));
-  const endOffset = loopsOffset + spaceFor(heights.loops, loopPrograms.length > 0);
+  const endOffset = loopsOffset + spaceFor(heights.loops, controlLoops.some(isShown));
   const masterHeight = Math.max(heights.header, endOffset - heights.gap) + heights.padding;
   const masterBoxes = rowOf(masters, mastersY, masterHeight);
 
   const members = (firstEtcdBox ? etcdBoxes : masterBoxes).map((box) => etcdIn(box, heights));
   const servers = masterBoxes.map((box) =>
-    serversIn(
-      box,
-      box.y + apiOffset,
-      box.y + loopsOffset,
-      heights,
-      loopPrograms,
-      masters.length === 1,
-    ),
+    serversIn(box, box.y + apiOffset, box.y + loopsOffset, heights, masters.length === 1, content),
   );
   const storage = servers.flatMap(({ api }, index): readonly Edge[] => {
     const own = members[index] as Tile;
@@ -194,52 +227,59 @@ export function layoutControlPlane(
     headings,
     exits: servers
       .filter(({ api }) => keeps(api))
-      .map(({ api }) => ({
+      .map(({ api, exitX: x }) => ({
         tile: api,
-        line: [bottomOf(api), { x: midX(api), y: mastersY + masterHeight }],
+        line: [
+          { x, y: bottom(api) },
+          { x, y: mastersY + masterHeight },
+        ],
       })),
   };
 
   return keepTiles(band, keeps);
 }
 
-/** Tiles side by side in `area`, each with its share of the width. */
-function tilesAlong(box: Box, area: Rect, shares: Readonly<Record<string, number>>) {
-  const gap = box.w > 120 ? 4 : 2;
-  const entries = Object.entries(shares);
-  const unit =
-    (area.w - gap * (entries.length - 1)) / entries.reduce((sum, [, share]) => sum + share, 0);
+/** The padding of a folded master, and the gap between its tiles. */
+const spacingOf = ({ w }: Box) => (w > 120 ? { inset: 6, gap: 4 } : { inset: 3, gap: 2 });
 
-  let x = area.x;
-  return entries.map(([program, share]) => {
-    const tile = tileIn(box, program, { ...area, x, w: share * unit });
-    x = right(tile) + gap;
-    return tile;
-  });
+/** The widths of etcd, the API server and both control loops, relative to each other. */
+function sharesOf(boxWidth: number) {
+  if (boxWidth >= 320) return { etcd: 1.2, api: 1, loops: 2 };
+  return boxWidth > 120 ? { etcd: 3.4, api: 1.25, loops: 2 } : { etcd: 1.2, api: 1.5, loops: 2 };
 }
 
-/** The widths of etcd, the API server and each control loop, relative to each other. */
-function sharesOf(boxWidth: number) {
-  if (boxWidth >= 320) return { etcd: 1.2, api: 1, loop: 1 };
-  return boxWidth > 120 ? { etcd: 3.1, api: 1.5, loop: 1 } : { etcd: 1.2, api: 1.5, loop: 1 };
+/** The widths of a folded master's tiles, from left to right. */
+function markWidths(box: Box, hasEtcd: boolean, content: MapContent) {
+  const { inset, gap } = spacingOf(box);
+  const room = box.w - 2 * inset - gap * (hasEtcd ? 3 : 2);
+  const shares = sharesOf(box.w);
+  const unit = room / ((hasEtcd ? shares.etcd : 0) + shares.api + shares.loops);
+  const [etcd, api, loops] = [shares.etcd * unit, shares.api * unit, shares.loops * unit];
+  if (!hasEtcd) return [api, ...loopWidths(box, loops, content)];
+
+  // etcd gives up room for one loop's name, on every master, so that no API server moves when a loop acts.
+  const missing = Math.max(0, loopNameWidth(content) + leastWidths.icon - loops);
+  const given = etcd - missing >= leastWidths.etcd ? missing : 0;
+  return [etcd - given, api, ...loopWidths(box, Math.ceil(loops + given), content)];
+}
+
+/** etcd's edges leave from the right end of its tile, as far as that leaves room for the machine's name. */
+function crossingOf(box: Box, content: MapContent): number {
+  const [etcd = 0] = markWidths(box, true, content);
+  return clamp(etcd, Math.min(box.w * 0.38, 40), 80);
 }
 
 /** From left to right, the components are in the order that they have from top to bottom. */
-function marksIn(box: Box, hasEtcd: boolean) {
-  const inset = box.w > 120 ? 6 : 3;
+function marksIn(box: Box, hasEtcd: boolean, content: MapContent) {
+  const { inset, gap } = spacingOf(box);
   const area = {
     x: box.x + inset,
     y: box.y + box.headerHeight,
     w: box.w - 2 * inset,
     h: folded.markHeight,
   };
-  const shares = sharesOf(box.w);
-  const tiles = tilesAlong(box, area, {
-    ...(hasEtcd && { etcd: shares.etcd }),
-    'kube-apiserver': shares.api,
-    'kube-scheduler': shares.loop,
-    'kube-controller-manager': shares.loop,
-  });
+  const programs = [...(hasEtcd ? ['etcd'] : []), 'kube-apiserver', ...controlLoops];
+  const tiles = tilesAlong(box, area, gap, programs, markWidths(box, hasEtcd, content));
 
   const [api, scheduler, controllers] = tiles.slice(-3) as [Tile, Tile, Tile];
   const [x, y] = [right(api) - 7, bottom(area) + 5];
@@ -263,6 +303,7 @@ export function layoutFolded(
   masters: readonly MachineRecord[],
   etcdMachines: readonly MachineRecord[],
   { width, side, gap }: Frame,
+  content: MapContent,
 ): ControlPlaneBand | undefined {
   const rowOf = (machines: readonly MachineRecord[], y: number, h: number) =>
     spread(side, width, machines.length, gap, folded.maxWidth).map((place, index) =>
@@ -273,13 +314,14 @@ export function layoutFolded(
   const top = hasPeers ? arcHeight + aboveArcs : 2;
   const etcdBoxes = rowOf(etcdMachines, top, folded.height - 3);
   const mastersY = etcdMachines.length === 0 ? top : top + folded.height + 12;
-  // etcd's edges leave just after the machine's name.
-  const boxes = rowOf(masters, mastersY, folded.height).map((box) =>
-    hasPeers ? { ...box, crossingX: Math.min(box.w * 0.38, 80) } : box,
-  );
+  const boxes = rowOf(masters, mastersY, folded.height).map((box) => ({
+    ...box,
+    isFolded: true,
+    ...(hasPeers && { crossingX: crossingOf(box, content) }),
+  }));
   if ([...boxes, ...etcdBoxes].some(({ w }) => w < folded.minWidth)) return undefined;
 
-  const marks = boxes.map((box) => marksIn(box, etcdMachines.length === 0));
+  const marks = boxes.map((box) => marksIn(box, etcdMachines.length === 0, content));
   const external = etcdBoxes.map((box) => etcdIn(box, compact));
   const tiles = marks.flatMap((each) => each.tiles);
   const stacked = tiles.filter(({ program }) => program === 'etcd');

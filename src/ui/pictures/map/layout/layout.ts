@@ -52,11 +52,12 @@ function layoutTop(
   // A pane that is both low and narrow gives the masters their heading's width, rather than unfold them.
   const sides = omits === undefined ? [frame.side] : [frame.side, 0];
   const folded = (controlPlane === 'folded' ? sides : [])
-    .map((side) => layoutFolded(masters, etcdMachines, { ...frame, side }))
+    .map((side) => layoutFolded(masters, etcdMachines, { ...frame, side }, content))
     .find((each) => each !== undefined);
-  const isShown = (program: string) => showsComponent(focus, program);
-  const band = folded ?? layoutControlPlane(masters, etcdMachines, frame, controlPlane, isShown);
-  const hasLane = omits === undefined && (isShown('kubectl') || shows(focus, 'agents'));
+  const band = folded ?? layoutControlPlane(masters, etcdMachines, frame, controlPlane, content);
+  const hasLane =
+    omits === undefined && (showsComponent(focus, 'kubectl') || shows(focus, 'agents'));
+
   return hasLane ? band : { ...band, exits: [] };
 }
 

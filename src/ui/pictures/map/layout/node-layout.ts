@@ -11,7 +11,7 @@ const maxColumns = 16;
 const minColumnWidth = 72;
 const maxColumnWidth = 340;
 /** In a narrow column, the kubelet keeps its name for as long as kube-proxy has room for its icon. */
-const agentWidths = { kubelet: 51, icon: 20 };
+const agentWidths = { kubelet: 51, icon: 18 };
 /** With more machines than this, the shared column takes most of the width. */
 const crowd = 60;
 

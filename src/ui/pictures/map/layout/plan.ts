@@ -23,6 +23,8 @@ export interface Box extends Rect {
   readonly headerHeight: number;
   /** How far from its left side an edge crosses the header. Defaults to the middle. */
   readonly crossingX?: number;
+  /** A master whose components are one line of marks. */
+  readonly isFolded?: boolean;
   /** A master that is drawn without its components. */
   readonly isPlain?: boolean;
   /** Whether the layer already shows how full the node is. */
@@ -90,6 +92,8 @@ export interface PodMark extends Rect {
   readonly name: string;
   /** What a pod that isn't Ready says beside its name. */
   readonly status?: string | undefined;
+  /** Whether the name and the status need most of the padding too. */
+  readonly isTight?: boolean | undefined;
   /** What a card says below the name. */
   readonly texts: readonly Text[];
   /** A card holds its own countdown. */

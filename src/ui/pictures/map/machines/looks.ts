@@ -16,12 +16,8 @@ import type { Page } from '../../../store/page.ts';
 export const isNodeRole = (role: MachineRecord['role']): boolean =>
   role === 'master' || role === 'worker' || role === 'etcd';
 
-const controlPlaneParts = [
-  'kube-apiserver',
-  'kube-scheduler',
-  'kube-controller-manager',
-  'etcd',
-] as const;
+export const controlLoops = ['kube-scheduler', 'kube-controller-manager'] as const;
+const controlPlaneParts = ['kube-apiserver', ...controlLoops, 'etcd'] as const;
 const drawnPrograms = [
   ...controlPlaneParts,
   'kubelet',

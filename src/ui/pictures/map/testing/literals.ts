@@ -74,6 +74,7 @@ export const content = (
   details: undefined,
   involvedMachines: [],
   involvedPods: new Set(),
+  namedLoops: [],
   timedPods: new Set(),
   outside: [],
   demo: undefined,
