@@ -68,16 +68,19 @@ function MachineBox({ machine, box }: BoxProps) {
   const isChosen = useView(
     (view) => view.chosenMachines.includes(name) || view.selected === `machine:${name}`,
   );
-  const wait = useWait(
-    ({ reason, subject }) => (reason === 'boot' || reason === 'node-heartbeat') && subject === name,
-  );
 
   // A master that runs pods has a second box, which repeats neither its state nor its controls.
   const isSecondBox = box.kind === 'node' && role !== 'worker';
+  const wait = useWait(
+    ({ reason, subject }) =>
+      !isSecondBox && (reason === 'boot' || reason === 'node-heartbeat') && subject === name,
+  );
   const podsTitle = say(notes.podsOn({ name }));
   const usual = zone === 'default' || zone === '' ? say(uiLabels[`role.${role}`]()) : zone;
   const status = tag === undefined ? usual : say(tag.text);
   const fitsStatus = measure(status, tag !== undefined) <= box.w / 2 - 32;
+  // Above a folded master's marks, the chapters' numbers would cover a word that says nothing new.
+  const hasStatus = fitsStatus && (tag !== undefined || box.isFolded !== true);
   const stateWord = tag === undefined || !on ? say(uiLabels[`machine.${state}`]()) : say(tag.text);
   const sizes = {
     '--header': `${box.headerHeight}px`,
@@ -120,11 +123,10 @@ function MachineBox({ machine, box }: BoxProps) {
             )}
           >
             <b>{titleOf(name, box)}</b>
-            {fitsStatus && <small data-tone={tag?.tone}>{status}</small>}
+            {hasStatus && <small data-tone={tag?.tone}>{status}</small>}
           </button>
           {wait !== undefined && (
             <OverEdges box={box} machine={name} isBelow={isColumn(box)}>
-              {' '}
               <Countdown wait={wait} isBrief={box.w < 140} className={css.badge} />
             </OverEdges>
           )}
@@ -139,7 +141,7 @@ function MachineBox({ machine, box }: BoxProps) {
         </>
       )}
       {isColumn(box) && <Well column={box} hasHeader={box.hasAgents} />}
-      {isColumn(box) && <Eviction column={box} />}
+      {isColumn(box) && wait === undefined && <Eviction column={box} />}
       {box.isPlain === true && (
         <p className={css.plainMaster} data-plain-master>
           {say(notes.manages())}
@@ -175,7 +177,7 @@ function OverEdges({ box, machine, isBelow, children }: OverEdgesProps) {
   );
 }
 
-/** One countdown for all the pods of a lost node. */
+/** One countdown for all the pods of a lost node. It gives way to the machine's own, such as its boot. */
 function Eviction({ column }: { readonly column: Column }) {
   const shared = useScene(useShallow((scene) => sharedEvictions(scene, column.machines[0])));
   const wait = useWait((each) => shared.includes(each));
