@@ -29,6 +29,12 @@ const signedWidth = 70;
 const minSquareWidth = 8;
 /** The padding and the sign beside a name. */
 const namePadding = 26;
+/** The padding of a pod that barely holds its name and its word. */
+const tightPadding = 8;
+/** Three letters and an ellipsis, which still tell a row's pods apart. */
+const minCutNameWidth = 28;
+/** To the right of an area's pods, for calls and visitors. */
+export const laneWidth = 9;
 /** For `1/2`, on the card of a pod with several containers. */
 const readyWidth = 24;
 const timerWidths = { words: 104, time: 42 };
@@ -229,8 +235,11 @@ function withStatus(mark: PodMark, room: number): PodMark {
   return { ...mark, ...face };
 }
 
-/** Any other pod that isn't Ready says why in a word, if that leaves room for its name. */
-function withWord(mark: PodMark, { say }: MapContent): PodMark {
+/**
+ * Any other pod that isn't Ready says why in a word: beside its name, or below it. The narrowest
+ * grows by up to `spare` pixels and cuts its name short, or leaves it out if its row names it anyway.
+ */
+function withWord(mark: PodMark, spare: number, { say }: MapContent): PodMark {
   const [pod] = mark.pods;
   const look = podLook(pod);
   if (look === 'ready' || look === 'failing' || look === 'pending' || mark.row.kind === 'unknown')
@@ -240,11 +249,16 @@ function withWord(mark: PodMark, { say }: MapContent): PodMark {
   const room = mark.w - measure(status) - 16;
   const name = fittingName(pod, mark.row, 0);
   if (measure(name, true) <= room) return { ...mark, name, status };
+  if (mark.h >= 2 * lineHeight + 2 && room >= 0)
+    return { ...mark, texts: [{ whole: status, lines: [status], isStatus: true }] };
 
-  const fitsBelow = mark.h >= 2 * lineHeight + 2 && room >= 0;
-  return fitsBelow
-    ? { ...mark, texts: [{ whole: status, lines: [status], isStatus: true }] }
-    : mark;
+  const w = mark.w + spare;
+  const tightRoom = w - measure(status) - tightPadding;
+  if (Math.min(measure(name), minCutNameWidth) <= tightRoom)
+    return { ...mark, w, name, status, isTight: true };
+
+  const mayOmitName = mark.row.kind === 'workload' && measure(status) + tightPadding <= mark.w;
+  return mayOmitName ? { ...mark, name: '', status, isTight: true } : mark;
 }
 
 /** The y of something compact that is level with taller pods. */
@@ -330,7 +344,13 @@ export function placeClosedCell(
   content: MapContent,
 ): Cell {
   const { marks, timers } = placeWithTimers(row, pods, area, shape, content);
-  const worded = marks.map((mark) => (mark.form === 'named' ? withWord(mark, content) : mark));
+  // No call reaches a pod that is down, so the last one of a line may take the lane.
+  const spareOf = (mark: PodMark) =>
+    podLook(mark.pods[0]) === 'down' && right(mark) >= area.x + area.w - 1 ? laneWidth - 1 : 0;
+  const worded = marks.map((mark) =>
+    mark.form === 'named' ? withWord(mark, spareOf(mark), content) : mark,
+  );
+
   return { marks: worded, timers };
 }
 

@@ -582,6 +582,47 @@ describe('who gets the space', () => {
     expect([mark?.status, mark?.row.ready]).toEqual([word, ready]);
   });
 
+  it.each([
+    ['phone', [1], 'x7c4q'],
+    ['small phone', [1], 'x7c4q'],
+    ['laptop', [1, 1], 'x7c4q'],
+  ] as const)('%s: a narrow pod that is down has its name and its word', (pane, workers, name) => {
+    const pods = workers.map((worker, at) =>
+      pod(`web${at}-${name}`, `w${worker}-k8s`, { ...ownedBy('DaemonSet', 'web'), actual: 'down' }),
+    );
+    const content = plainContent(machinesOf('ha'), rowsOf(pods, [object('DaemonSet', 'web')]));
+    const fit = { ...chooseFit(content, sizes[pane]), podHeight: undefined };
+    const layout = layoutMap(content, roomIn(sizes[pane], fit.zoom), fit);
+
+    for (const mark of layout.rows.flatMap((row) => row.marks))
+      expect([mark.name, mark.status]).toEqual([name, 'down']);
+    expect(findDefects(layout)).toEqual([]);
+  });
+
+  it.each([
+    ['phone', 'subject'],
+    ['laptop', 'folded'],
+  ] as const)(
+    '%s, %s: a control loop gets the room for its name, and nothing else moves',
+    (pane, how) => {
+      const layoutWith = (...namedLoops: string[]) =>
+        layOut(
+          withShop([], { namedLoops, focus: { ...noFocus, [how]: [controlPlaneId] } }),
+          sizes[pane],
+        );
+      const others = ({ tiles }: MapLayout) =>
+        tiles.filter(({ id }) => !/m1-k8s\/kube-(scheduler|controller)/.test(id));
+
+      for (const id of ['part:m1-k8s/kube-scheduler', 'part:m1-k8s/kube-controller-manager']) {
+        const widthIn = ({ tiles }: MapLayout) => tiles.find((tile) => tile.id === id)?.w;
+        expect(widthIn(layoutWith())).toBeLessThan(measure('controllers', true));
+        expect(widthIn(layoutWith(id))).toBeGreaterThan(measure('controllers', true));
+        expect(others(layoutWith(id))).toEqual(others(layoutWith()));
+        expect(findDefects(layoutWith(id))).toEqual([]);
+      }
+    },
+  );
+
   it('keeps the name of a pod with a countdown', () =>
     expect(marksOn([2, 1], { mark: 'ready' }).map(({ name }) => name)).toContain('db-0'));
 });

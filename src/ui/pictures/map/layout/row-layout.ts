@@ -11,6 +11,7 @@ import {
   widthToWait,
   podHeight,
   shapeOf,
+  laneWidth,
 } from './cell-layout.ts';
 import type { Area } from './cell-layout.ts';
 import type { MapContent } from '../content/content.ts';
@@ -51,7 +52,7 @@ export const openingHeight = 100;
 /** The last few pixels of the runtime are left for stubs and passing calls. */
 function areaOf({ well, w }: Column, y: number): Area {
   const inset = w > 180 ? 6 : 3;
-  return { x: well.x + inset, y, w: well.w - inset - 9 };
+  return { x: well.x + inset, y, w: well.w - inset - laneWidth };
 }
 
 function byColumn(pods: readonly PodRecord[], { columnOf }: RowContext) {

@@ -21,7 +21,7 @@ import { uiLabels } from '../../../labels/ui.ts';
 import { podHeight } from '../layout/cell-layout.ts';
 import css from './rows.module.css';
 
-interface PodProps extends Rect, Pick<PodMark, 'form' | 'name' | 'status' | 'timer'> {
+interface PodProps extends Rect, Pick<PodMark, 'form' | 'name' | 'status' | 'timer' | 'isTight'> {
   readonly pod: PodRecord;
   readonly color: string;
   readonly isOld: boolean;
@@ -74,6 +74,7 @@ export const Pod = memo(function Pod(props: PodProps) {
       data-covered={props.isCovered || undefined}
       data-pod-look={look}
       data-has-icon={hasIcon}
+      data-is-tight={props.isTight}
       data-light={light}
       data-chosen={selected === pod.id || isOfSelected || isOnWay}
       // A pod that slid aside for a new one would pass under it.
