@@ -2,6 +2,7 @@
 // that no assertion depends on catching it in time.
 import type { Page } from '@playwright/test';
 import { expect, test } from './helpers/page.ts';
+import { watchSentences } from './helpers/sentences.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -21,44 +22,6 @@ async function record(page: Page, selector: string, attribute: string) {
   );
 
   return () => seen.evaluate((values) => [...values]);
-}
-
-/** Starts to record each sentence on the map that rests on something lit or red, or has a second voice. */
-async function watchSentences(page: Page) {
-  const found = await page.evaluateHandle(() => {
-    const seen = { sentences: new Set<string>(), faults: new Set<string>() };
-    const look = () => {
-      requestAnimationFrame(look);
-
-      const bubble = document.querySelector('[data-caption][data-side]');
-      if (bubble === null) return;
-
-      const own = bubble.getBoundingClientRect();
-      seen.sentences.add(bubble.textContent);
-      if (document.querySelectorAll('[data-spoken="chapter"]').length > 1)
-        seen.faults.add('two voices');
-
-      for (const each of document.querySelectorAll(
-        '[data-program]:is([data-light="lit"], [data-tone="failing"]), [data-pod]:is([data-light="lit"], [data-pod-look="failing"])',
-      )) {
-        const { left, right, top, bottom } = each.getBoundingClientRect();
-        const isCovered =
-          left + 1 < own.right &&
-          own.left + 1 < right &&
-          top + 1 < own.bottom &&
-          own.top + 1 < bottom;
-        // A pod may pass under it on the way to its node.
-        if (isCovered && each.getAnimations().length === 0)
-          seen.faults.add(`${bubble.textContent} covers ${each.ariaLabel}`);
-      }
-    };
-
-    look();
-    return seen;
-  });
-
-  return () =>
-    found.evaluate(({ sentences, faults }) => ({ count: sentences.size, faults: [...faults] }));
 }
 
 test('Apply plays its effects in order, and the next offer is a Service @everywhere @desktop-turn', async ({
@@ -100,6 +63,38 @@ test('Apply plays its effects in order, and the next offer is a Service @everywh
 
   await page.locator('[data-log] li button').first().click();
   await expect(page.locator('[data-closeup]')).toBeVisible();
+});
+
+test('a phone keeps the chapter in view, with or without room for a caption line', async ({
+  terrarium,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+
+  // A fault's outcome fills Activity, so a line in its usual place would be below the edge.
+  const inView = await page.evaluateHandle(() => {
+    const sentences = new Set<string>();
+    const look = () => {
+      requestAnimationFrame(look);
+
+      const line = document.querySelector('[data-chapter-number][aria-current="true"] > button');
+      const { x = 0, bottom = 0 } = line?.getBoundingClientRect() ?? {};
+      if (line?.contains(document.elementFromPoint(x + 20, bottom - 4)))
+        sentences.add(line.textContent);
+    };
+
+    look();
+    return sentences;
+  });
+  await page.locator('[data-choice="worker"]').click();
+  await expect.poll(() => inView.evaluate((all) => [...all].join())).toContain('loses power');
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(page.locator('[data-replay]')).toBeHidden();
+  await expect(page.locator('[data-caption]')).toContainText(/loses power|NotReady|Services/);
+  await expect(page.locator('[data-pod-look="down"]').first()).toContainText('down');
 });
 
 test('without typing: scale, give a bad version, see why it fails, and roll back @everywhere @phone-turn', async ({

@@ -2,6 +2,7 @@
 import { Snail } from 'lucide-react';
 import { defineTexts } from '#actions/text.ts';
 import { Marked } from '../design/Marked.tsx';
+import { useIsWide } from '../design/wide.ts';
 import { timeLeft } from '../i18n/format.ts';
 import { useSay } from '../i18n/say.ts';
 import { describeWait, useNextWait } from '../panels/story/next-wait.ts';
@@ -137,6 +138,14 @@ function useRecovery() {
   );
 }
 
+/** On a phone, a fault's outcome fills Activity, so the caption keeps its latest chapter. */
+function useKeepsChapter(): boolean {
+  const isWide = useIsWide();
+  const isFault = useStory(({ motion }) => motion?.line === '' && motion.chapters.length > 0);
+  const hasOwnHint = useApps(({ picture }) => picture === 'timeline');
+  return isFault && !isWide && !hasOwnHint;
+}
+
 /** Between two chapters, the earlier one stays. */
 function PlayingSentence() {
   const say = useSay();
@@ -170,12 +179,14 @@ function Words({ hasHint }: { readonly hasHint: boolean }) {
   const isReplay = useIsReplay();
   const isSkipping = useRun((run) => run.isSkipping);
   const isTold = useIsToldByCard();
+  const keepsChapter = useKeepsChapter();
 
   if (isReplay && (motion?.hop ?? latest) !== undefined) return <PlayingSentence />;
   if (isTold) return null;
 
   // Activity has the result and what it waits for, unless this page has none or a lesson hides it.
   const isListed = can.showActivity && !isInLesson;
+  if (isListed && keepsChapter) return <PlayingSentence />;
   if (wait !== undefined && !isListed)
     return (
       <p className={css.sentence} data-spoken>

@@ -11,7 +11,7 @@ import { QuotedSettings } from '../../pictures/problems/QuotedSettings.tsx';
 import { OpenStep } from '../story/StoryPanel.tsx';
 import { NextAction } from './Links.tsx';
 import { texts } from './texts.ts';
-import { useIsWide } from '../../design/wide.ts';
+import { useIsShortPhone, useIsWide } from '../../design/wide.ts';
 import css from './activity.module.css';
 import type { Chapter } from '#scene/story/chapters.ts';
 import { ChapterNumber } from '../../design/ChapterNumber.tsx';
@@ -87,19 +87,21 @@ export function Log({ entry, isMoving, isGone }: LogProps) {
   const motion = useStory((state) => (isMoving ? state.motion : undefined));
   const shownMs = useRun(({ past, nowMs }) => (past ? nowMs : Infinity));
   const isWide = useIsWide();
+  const isShortPhone = useIsShortPhone();
   if (isGone) return <p className={css.end}>{say(texts.gone())}</p>;
 
   const playing = motion?.hop?.chapter?.number;
-  // On a phone, the caption is right above the list, and has the chapter that is playing.
+  // On a phone, a caption line is right above the list, and has the chapter that is playing.
+  const inCaption = isWide || isShortPhone ? undefined : playing;
   const chapters = (motion?.chapters ?? entry.chapters ?? []).filter(
-    ({ number, atMs }) => atMs <= shownMs && (isWide || number !== playing),
+    ({ number, atMs }) => atMs <= shownMs && number !== inCaption,
   );
   // What changed nothing has no chapters, and few steps.
   const steps =
     entry.chapters?.length === 0 && motion?.chapters[0] === undefined ? entry.steps : [];
 
   return (
-    <ol className={css.lines} data-log={entry.root}>
+    <ol className={css.lines} data-log={entry.root} data-is-only-voice={isShortPhone}>
       {chapters.map((chapter) => (
         <ChapterLine
           key={chapter.number}
