@@ -19,7 +19,7 @@ import { factsOf, type PodCounts } from './facts.ts';
 const texts = defineTexts('workload', {
   ready: {
     one: '{{names}} has {{ready}} of {{wanted, pod|pods}} Ready.',
-    other: '{{names, workloads}} have {{ready}} of {{wanted, pod|pods}} Ready.',
+    other: '{{names, workloads}} together have {{ready}} of {{wanted, pod|pods}} Ready.',
   },
   allReady: {
     one: 'The {{names}} pod is Ready.',
@@ -34,7 +34,7 @@ const texts = defineTexts('workload', {
   differs: {
     one: '{{names}} has {{serving}} of {{wanted, pod|pods}} serving, but Kubernetes lists {{ready}} as Ready.',
     other:
-      '{{names, workloads}} have {{serving}} of {{wanted, pod|pods}} serving, but Kubernetes lists {{ready}} as Ready.',
+      '{{names, workloads}} together have {{serving}} of {{wanted, pod|pods}} serving, but Kubernetes lists {{ready}} as Ready.',
   },
   demoReady: 'All {{serving}} of the demo shop’s pods are serving.',
   empty: { one: '{{names}} has no pods.', other: '{{names, workloads}} have no pods.' },
