@@ -2,7 +2,7 @@
 // quotes their effects, which keep their owners.
 import { needsRepair, type Blocker } from './blocker.ts';
 import { isClientSide } from './commands.ts';
-import { effectsOf, hasType, type Effect, type Recording } from './effects/effect.ts';
+import { bootMsOf, effectsOf, hasType, type Effect, type Recording } from './effects/effect.ts';
 import { asRequestOutcome, commandNameOf, findUnanswered } from './effects/unanswered.ts';
 import { justBefore, type StoryContext } from './explainer.ts';
 import { findBlockers, findRequestBlocker, isAbout } from './find-blockers.ts';
@@ -22,6 +22,7 @@ export class StoryEffects {
   private readonly merged: Effect[] = [];
   /** How many effects of each followed input have been read. */
   private readonly resumed = new Map<Recording, number>();
+  private readonly repairs: Effect<'fault'>[] = [];
   private ownCount = 0;
 
   constructor(
@@ -70,8 +71,17 @@ export class StoryEffects {
 
     const isRequest =
       effect.actor === 'user' && findUnanswered(earlierInput, this.recording.root.atMs);
+    if (!isRequest && this.isBooting(effect.atMs)) return [];
+
     const told = isRequest ? asRequestOutcome(effect, earlierInput) : effect;
     return told === undefined || isClientSide(told) ? [] : [{ ...told, earlierInput }];
+  }
+
+  /** A machine that is still booting has repaired nothing, so what happens meanwhile isn't its doing. */
+  private isBooting(atMs: number): boolean {
+    return (
+      this.repairs.length > 0 && this.repairs.every((each) => atMs < each.atMs + bootMsOf(each))
+    );
   }
 
   /** An outage that began after the repair isn't one that the repair has ended. */
@@ -84,6 +94,8 @@ export class StoryEffects {
   }
 
   private resumeAll(repair: Effect<'fault'>): readonly Effect[] {
+    this.repairs.push(repair);
+
     const { event, atMs } = repair;
     // The repair of something healthy lets nothing go on.
     const earlier = repair.data.logged && this.sources.earlierInputs?.();

@@ -287,3 +287,7 @@ export const isHelmRecord = ({ data }: Effect<'write'>): boolean =>
 /** The machine of a fault or a repair, or those on both sides of its link. */
 export const machinesNamedBy = ({ data: { what }, place }: Effect<'fault'>): readonly string[] =>
   'rule' in what ? machinesOf(what.rule) : [place.machine];
+
+/** How long the machine that a repair powers on takes to boot. 0 for any other fault. */
+export const bootMsOf = ({ atMs, data: { what } }: Effect<'fault'>): number =>
+  what.type === 'machine.on' ? (what.bootsAtMs ?? atMs) - atMs : 0;

@@ -10,7 +10,7 @@ import { elected } from '../../closeups/subject.ts';
 import { sidesOf } from '../../history/network-rules.ts';
 import type { TracedEvent } from '../../history/describe-event.ts';
 import { forecastOutside } from '../../diagnosis/impact.ts';
-import { effectsOf, machinesNamedBy, type Effect } from '../effects/effect.ts';
+import { bootMsOf, effectsOf, machinesNamedBy, type Effect } from '../effects/effect.ts';
 import { programOf } from '../effects/read-effect.ts';
 import { isComponent } from '../attribution/restarts.ts';
 import { sentenceAbout, justBefore, defineExplainer, lastOf, type Draft } from '../explainer.ts';
@@ -184,9 +184,6 @@ const hasSilentNode = (now: Snapshot): boolean =>
   now
     .records('node')
     .some(({ ready, machine }) => ready === 'Unknown' && outageOf(now, machine) !== 'off');
-
-const bootMsOf = ({ atMs, data: { what } }: Effect<'fault'>): number =>
-  what.type === 'machine.on' ? (what.bootsAtMs ?? atMs) - atMs : 0;
 
 /** Machines that fail at the same moment share a step. Any other fault of the story has its own. */
 function firstOfSameMoment(effect: Effect<'fault'>, effects: readonly Effect[]): Effect {
