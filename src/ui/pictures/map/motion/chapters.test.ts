@@ -1,5 +1,5 @@
 // Plays the story scripts and the experiments as a first visit does, and checks each chapter that
-// plays. `LONG_TESTS=1` plays them all. e2e/map.spec.ts checks where the sentences stand.
+// plays. `LONG_TESTS=1` plays them all. e2e/sentences.spec.ts checks where the sentences stand.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Chapter } from '#scene/story/chapters.ts';
