@@ -81,8 +81,13 @@ steps:
   - id: watch
     picture: terminal
     checks:
+      - {id: listed, printed: {text: ADDED, by: watch}}
       - {id: streamed, printed: {text: MODIFIED, by: watch}}
-    solution: [{run: kubectl scale deployment web --replicas=5 && kubectl get pods --watch --output-watch-events --request-timeout=5s}, {wait: 20s}]
+    solution: [{run: kubectl scale deployment web --replicas=5; kubectl get pods --watch --output-watch-events --request-timeout=5s}, {wait: 20s}]
+    wrong:
+      - id: too-late
+        do: [{run: kubectl scale deployment web --replicas=5}, {wait: 10s}, {run: kubectl get pods --watch --output-watch-events --request-timeout=5s}, {wait: 10s}]
+        when: [{printed: {text: ADDED, by: watch}}, {unmet: streamed}, {idle: 6s}]
   - id: now-you
     picture: machines
     lit: [m-k8s]
