@@ -4,7 +4,7 @@ import { isInExam, isWithoutPicture } from '../../store/lesson/lesson-state.ts';
 import { useShownProblems } from '../../store/picture/shown-problems.ts';
 import { isStepping } from '../../store/activity/story-store.ts';
 import { columnTabs, frontOf, allTabs, type Tab } from '../../store/frame/tabs.ts';
-import { useActivity, useLesson, useStory, useView } from '../../store/use-page.ts';
+import { useActivity, useApps, useLesson, useStory, useView } from '../../store/use-page.ts';
 import { useCardName } from './Card.tsx';
 import { useIsWide } from '../../design/wide.ts';
 
@@ -24,6 +24,9 @@ export function useTabs(): readonly Tab[] {
   const hasCard = useCardName() !== undefined;
   const isWide = useIsWide();
   const hasFault = useActivity(({ outcome }) => outcome.closeUp !== undefined);
+  // One close-up at a time: this one has taken the map's place.
+  const hasOtherCloseUp = useApps(({ closeUp }) => closeUp !== undefined);
+  const mayShowFault = hasFault && isWide && !hasCard && !hasOtherCloseUp;
 
   const exists: Record<Tab, boolean> = {
     card: hasCard,
@@ -34,7 +37,7 @@ export function useTabs(): readonly Tab[] {
     problems: hasPicture && (!isTaking || hasProblems),
     browser: hasPicture && isIntroduced('browser'),
     etcd: hasPicture && isIntroduced('etcd'),
-    closeup: useView((view) => view.hasCloseUp) && hasFault && isWide && !hasCard,
+    closeup: useView((view) => view.hasCloseUp) && mayShowFault,
     details: useView(({ selected }) => selected !== undefined) && !isExam,
   };
 
