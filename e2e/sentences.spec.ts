@@ -8,7 +8,7 @@ import { watchSentences } from './helpers/sentences.ts';
 
 const folder = 'src/scene/story/testdata';
 /** A shell line and a power button are the actions that need no dialog. */
-const endsByHand = /\n[\d.]+s\?? (kubectl|helm|off|on) .*\n$/;
+const endsByHand = /\n[\d.]+s\?? ((kubectl|helm) .*|(off|on) [mw]\d?-k8s)\n$/;
 const scripts = readdirSync(folder)
   .filter((name) => name.endsWith('.txt'))
   .map((name) => [name, ...readFileSync(`${folder}/${name}`, 'utf8').split('----')] as const)
@@ -21,8 +21,9 @@ async function perform(terrarium: Terrarium, command: Command | undefined): Prom
     return terrarium.page.locator(`[data-power="${command.machine}"]`).click();
   if (command?.do !== 'run') throw new Error(`There is no button for ${command?.do}`);
 
-  if (command.stdin !== undefined) await terrarium.openFile('input.yaml', command.stdin);
-  await terrarium.type(command.line.replace(/-f -(?= |$)/, '-f input.yaml'));
+  const { line, stdin } = command;
+  if (stdin !== undefined) await terrarium.openFile('input.yaml', stdin);
+  await terrarium.type(stdin === undefined ? line : line.replace(/-f -(?= |$)/, '-f input.yaml'));
   await terrarium.panel('activity');
 }
 
@@ -42,7 +43,10 @@ for (const [name, script = ''] of scripts)
   test(`${name}: no sentence covers anything lit @long`, async ({ terrarium, page }) => {
     // Loaded here, so that listing the tests doesn't load the simulation.
     const { playActions } = await import('#scene/story/testing/play.ts');
-    const { live, startMs } = playActions(script);
+    const { live, root, startMs } = playActions(script);
+    live.advance(startMs + 15_000);
+    test.skip(live.latestChange(root - 1) === undefined, 'what changes nothing is not played');
+
     const setup = { ...live.run, inputs: live.run.inputs.slice(0, -1) };
     await terrarium.open(`#run=${encodeLink({ run: setup, momentMs: startMs })}`);
     await terrarium.up([]);
