@@ -3,8 +3,8 @@
 import type { Browser, Page } from '@playwright/test';
 import { encodeLink } from '#session/links/encode-link.ts';
 import { newRun, openingMs } from '#session/run/opening.ts';
+import { slowLine, type SlowLine } from '#test/testing/slow-line.ts';
 import { startCpuWatch, withPage } from './browser.ts';
-import { slowLine, type SlowLine } from './slow-line.ts';
 
 const limitMs = 120_000;
 

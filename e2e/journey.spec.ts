@@ -1,6 +1,7 @@
 // One journey through the whole page, under each condition that real visitors have.
 // `SCREENSHOTS=1` saves each stage, and what a screen reader gets, in .cache/journey.
 import { writeFileSync } from 'node:fs';
+import { slowLine } from '#test/testing/slow-line.ts';
 import { conditions, imitateKeyboard } from './journey/conditions.ts';
 import { stages } from './journey/stages.ts';
 import { listen, Visitor } from './journey/visitor.ts';
@@ -26,14 +27,16 @@ for (const condition of conditions)
       ...condition.options,
     });
 
-    test(`the journey, ${name}`, async ({ terrarium, page }) => {
+    test(`the journey, ${name}`, async ({ terrarium, page, baseURL }) => {
       test.slow();
 
       const visitor = new Visitor(page, input);
       await page.addInitScript(listen);
       if (typingHeight !== undefined) await page.addInitScript(imitateKeyboard, typingHeight);
       await condition.beforeLoad?.(page);
-      await terrarium.open();
+
+      const line = condition.isSlow === true ? await slowLine(baseURL ?? '') : undefined;
+      await page.goto(line?.url ?? '/');
       await terrarium.up(['w1-k8s']);
       await condition.afterLoad?.(visitor);
 
@@ -47,5 +50,7 @@ for (const condition of conditions)
           if (at > 0) await visitor.hasFocusIn('body *');
           await condition.afterStage?.(visitor, stage);
         });
+
+      line?.close();
     });
   });

@@ -11,6 +11,8 @@ export interface Condition {
   /** What an on-screen keyboard leaves of the window. */
   readonly typingHeight?: number;
   readonly options?: BrowserContextOptions;
+  /** Loads everything at 1.6 Mbit/s, so a panel can be asked for before its code has arrived. */
+  readonly isSlow?: boolean;
   /** Also waits for the announcements that take turns. */
   readonly listens?: boolean;
   readonly beforeLoad?: (page: Page) => Promise<unknown>;
@@ -157,4 +159,5 @@ export const conditions: readonly Condition[] = [
   },
   { name: 'with a screen reader @long', input: 'keyboard', listens: true, afterStage: expectWcag },
   { name: 'offline @long', afterLoad: goOffline },
+  { name: 'on a slow connection @long', isSlow: true },
 ];
