@@ -8,10 +8,12 @@ import { watchSentences } from './helpers/sentences.ts';
 
 const folder = 'src/scene/story/testdata';
 /** A shell line and a power button are the actions that need no dialog. */
-const endsByHand = /\n[\d.]+s\?? ((kubectl|helm) .*|(off|on) [mw]\d?-k8s)\n$/;
+const endsByHand = /\n[\d.]+s[?!]? ((kubectl|helm) .*|(off|on) [mw]\d?-k8s)\n$/;
 const scripts = readdirSync(folder)
   .filter((name) => name.endsWith('.txt'))
   .map((name) => [name, ...readFileSync(`${folder}/${name}`, 'utf8').split('----')] as const)
+  // A `!` marks the action whose story is told, so the script can end there.
+  .map(([name, script = '', story = '']) => [name, script.replace(/(\ds! .*\n)[^]*/, '$1'), story])
   .filter(([, script = '', story = '']) => endsByHand.test(script) && story.includes('[chapter 1]'))
   // Each takes half a minute, so `SENTENCE_STRIDE=1` has to ask for all of them.
   .filter((_, at) => at % Number(process.env['SENTENCE_STRIDE'] ?? 6) === 0);
