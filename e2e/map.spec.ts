@@ -45,10 +45,10 @@ test('Apply plays its effects in order, and the next offer is a Service @everywh
   expect(lit).toEqual(order.filter((program) => lit.includes(program)));
   expect(await tokens()).not.toEqual([]);
   await expect(page.locator('[data-chapter-number]')).toHaveText([
-    /API server/,
+    /API (server|서버)/,
     /etcd/,
-    /controllers/,
-    /scheduler/,
+    /controllers|컨트롤러/,
+    /scheduler|스케줄러/,
     /kubelet/,
   ]);
   await expect(page.locator('[data-chapter-numbers] > *')).toHaveCount(terrarium.phone ? 0 : 5);

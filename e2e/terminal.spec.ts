@@ -64,7 +64,7 @@ test('it wraps, pages, keeps the header of watch, and selects whole names @every
   await line.fill(`echo 한글 ${'long '.repeat(60)}`);
   expect((await line.boundingBox())?.height).toBeGreaterThan(35);
   await expect(line).toBeInViewport();
-  if (terrarium.phone) await page.getByRole('button', { name: /\.yaml$/ }).waitFor();
+  if (terrarium.phone) await page.getByRole('button', { name: 'hello.yaml' }).waitFor();
 
   const hiddenPx = (screen: Element) =>
     screen.scrollHeight - screen.scrollTop - screen.clientHeight;
