@@ -130,6 +130,15 @@ describe('the control plane', () => {
     expect(facts(base).servers).toEqual(['m1', 'm2']);
   });
 
+  it("counts an API server without a member of its own, if it reaches one of the quorum's", () => {
+    const external = () => ha().machine('m4', { role: 'master' }).process('m4/kube-apiserver');
+    const serversWith = (cutOff: string) =>
+      facts(external().fault('m3', 'm1,m2').fault('m4', cutOff)).servers;
+
+    expect(serversWith('m1')).toEqual(['m1', 'm2', 'm4']);
+    expect(serversWith('m1,m2')).toEqual(['m1', 'm2']);
+  });
+
   it.each([
     ['a real cluster', withWeb(), 'unknown'],
     ['a healthy cluster', ha(), 'work'],

@@ -71,8 +71,8 @@ it('marks a silent node and its pods after 50 seconds, and evicts them five minu
   ]);
 });
 
-it('counts down to the check that marks a silent node, and no further', () => {
-  const { fake, pass } = start(2);
+/** A list that grows by the end of each countdown that is reported for n1. */
+function collectDeadlines(fake: ReturnType<typeof cluster>): number[] {
   const deadlines: number[] = [];
   fake.world.onReport(({ data }) => {
     const report = data as WaitReport;
@@ -80,6 +80,12 @@ it('counts down to the check that marks a silent node, and no further', () => {
       deadlines.push(report.wait.untilMs);
   });
 
+  return deadlines;
+}
+
+it('counts down to the check that marks a silent node, and no further', () => {
+  const { fake, pass } = start(2);
+  const deadlines = collectDeadlines(fake);
   pass(45, 'n2');
 
   const promisedMs = deadlines.at(-1) ?? 0;
@@ -88,9 +94,29 @@ it('counts down to the check that marks a silent node, and no further', () => {
   const marked = fake.events.find(({ data }) => data.type === 'controller.node-silent');
   expect(marked?.atMs).toBeCloseTo(promisedMs, -2);
 
+  // A heartbeat doesn't make the node Ready again, so there is still nothing to count down to.
   deadlines.length = 0;
   pass(10, 'n2');
+  pass(10, 'n1', 'n2');
   expect(deadlines).toEqual([]);
+});
+
+it.each([
+  ['kube-node-lease', true],
+  ['default', false],
+])("a renewed Lease in %s moves its namesake node's deadline at once: %s", (namespace, moves) => {
+  const { fake, pass } = start(2);
+  const renew = (renewTime: string) =>
+    fake.put('leases', { metadata: { name: 'n1', namespace }, spec: { renewTime } });
+  renew('2026-01-01T00:00:00Z');
+
+  const deadlines = collectDeadlines(fake);
+  pass(20, 'n2');
+
+  const before = deadlines.at(-1) ?? 0;
+  renew('2026-01-01T00:00:20Z');
+  fake.run(100);
+  expect((deadlines.at(-1) ?? 0) > before).toBe(moves);
 });
 
 it("swaps the taints as a node's condition changes, and removes only its own", () => {
