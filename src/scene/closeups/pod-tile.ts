@@ -25,7 +25,12 @@ export interface PodTile {
 
 export function podTile(snapshot: Snapshot, pod: Pod): PodTile {
   const { namespace, name, mark, status, node, owner } = podRecord(pod, '', snapshot.epochMs);
-  const isDead = factsOf(snapshot).pod(pod.metadata.uid ?? '')?.actual === 'down';
+
+  // The facts are those at the end of the instant, when a pod that is still unbound at this step
+  // may already be on a node.
+  const known = factsOf(snapshot).pod(pod.metadata.uid ?? '');
+  const isDead = known?.actual === 'down' && known.node === node;
+
   return {
     key: `${namespace}/${name}`,
     name: shortPod(name),
