@@ -121,6 +121,18 @@ describe('the control plane', () => {
   });
 
   it.each([
+    ['m2', 'failoverOfBoth'],
+    ['m3', 'failoverOfEach'],
+  ])('with the scheduler moved to m2 and the controllers to %s says %s', (machine, expected) => {
+    const moved = takeover()
+      .process('m1/kube-controller-manager', frozen)
+      .process('m2/kube-scheduler', { lease: 'x' })
+      .process(`${machine}/kube-controller-manager`, { lease: 'y' });
+    const described = describeComponents(factsOf(moved.application()), facts(ha()));
+    expect(keyOf(described?.sentence)).toBe(expected);
+  });
+
+  it.each([
     ['is frozen', ha().process('m3/kube-apiserver', frozen)],
     ["isn't ready", ha().process('m3/kube-apiserver', { ready: false })],
     ['refuses certificates', ha().process('m3/kube-apiserver', { refusesCertificates: true })],
