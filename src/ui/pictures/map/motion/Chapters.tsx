@@ -94,6 +94,7 @@ function Numbers({ map, root, chapters }: NumbersProps) {
       style={{ left: place.x, top: Math.max(gap, place.y - 3) }}
       aria-hidden="true"
       data-chapter-numbers
+      data-on-machine={layout.boxes.some((box) => box === place)}
     >
       {chapters
         .filter((chapter) => placeOfActor(layout, chapter.actor) === place)
