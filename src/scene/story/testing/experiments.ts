@@ -54,7 +54,7 @@ const silentWorker = {
 
 /** Its Lease has to expire, which takes 15 seconds. */
 const lostControllers = {
-  lesson: /controller manager on m\d acquires the Lease/,
+  lesson: /controller manager on m\d acquires the `?kube-controller-manager`? Lease/,
   after5s: { ...writes('delayed at controller'), worker: 'delayed at controller' },
   after90s: {},
 } as const;
@@ -103,7 +103,7 @@ const faults: Readonly<Record<string, Fault>> = {
   'the scheduler frozen': {
     actions: ['freeze {kube-scheduler}/kube-scheduler'],
     name: /scheduler on m1 is frozen/,
-    lesson: /scheduler on m\d acquires the Lease/,
+    lesson: /scheduler on m\d acquires the `?kube-scheduler`? Lease/,
     lateLesson: /failed liveness probe.*scheduler starts on/s,
     after5s: writes('delayed at scheduler'),
     after90s: {},
