@@ -107,9 +107,10 @@ test('an update that is accepted in another tab loses no typed text @long', asyn
 
     const other = new Terrarium(await page.context().newPage(), 'desktop-en');
     await other.page.goto(url);
-    // A browser doesn't replace a service worker that is still answering requests.
-    for (const each of [page, other.page])
-      await each.waitForFunction(() => performance.getEntriesByName('prefetch-end').length > 0);
+    // If the old service worker gets a request just as the update is accepted, Chromium keeps it until
+    // it goes idle. With a debugger attached, as here, it never does.
+    await other.up(['m-k8s']);
+    await other.page.waitForLoadState('networkidle');
 
     appendFileSync(join(copy, 'sw.js'), '\n// a newer build');
     await other.page.evaluate(

@@ -1,6 +1,7 @@
 // Loads the code of the main journey while the page is idle, so that a visit survives a lost
 // connection or a new deployment. `e2e/download.spec.ts` limits its size.
 import type { Page } from '../store/page.ts';
+import { OfflineCopy } from '../store/start/offline.ts';
 
 /** The worker's own second download, and the user's first click, come first. */
 const afterLiveMs = 5000;
@@ -58,6 +59,10 @@ export async function prefetchWhenIdle(page: Page): Promise<void> {
     for (const load of [...parts, () => page.lesson.loadLibrary()]) {
       await whenIdle();
       if (!navigator.onLine) await whenOnline();
+
+      // The offline copy has every part. And if its service worker gets a request just as an update is
+      // accepted, Chromium starts it again, and the update waits until it has gone idle.
+      if (page.part(OfflineCopy).state.status === 'saved') return;
       await load();
     }
 
