@@ -13,7 +13,7 @@ const texts = defineTexts('setting.container', {
   secrets: 'The registry denied the pull despite `{{setting}}`.',
   timeout: 'The probe failed because it took longer than `{{setting}}`.',
   threshold:
-    'The kubelet gives up at `{{setting}}`, with `periodSeconds: {{period}}` and `initialDelaySeconds: {{delay}}`.',
+    "The probe's limit is `{{setting}}`, with `periodSeconds: {{period}}` and `initialDelaySeconds: {{delay}}`.",
   memory: '`{{setting}}` caps the memory of container `{{container}}`.',
   cpu: '`{{setting}}` caps how fast container `{{container}}` can work.',
   grace: 'The pod must stop within `{{setting}}`, including any preStop hook.',

@@ -21,6 +21,8 @@ const texts = defineTexts('explain.container-life', {
   readiness: 'A failing **readiness probe** keeps traffic away from a pod, but never restarts it.',
   startup: 'A **startup probe** delays the other probes until the application has started.',
   kills: 'The kubelet stops the container: `{{message}}`.',
+  killsForProbe:
+    'The kubelet stops container {{container}}, because it has failed its {{probe}} probe.',
   exits: 'Container {{container}} in pod {{pod}} exits with code {{code}}.',
   willRestart:
     'With **restartPolicy** {{policy}}, the kubelet restarts a container that exits like this.',
@@ -106,7 +108,7 @@ export const containerKill = defineExplainer({
     );
     yield {
       at: effect,
-      sentence: texts.kills({ message }),
+      sentence: kind ? texts.killsForProbe({ container, probe: kind }) : texts.kills({ message }),
       settings: kind && settingsOfPod(effect, (pod) => ofFatalProbe(pod, container, kind)),
       about: texts.aboutGrace(),
       closeUp: effect.pod && 'life',

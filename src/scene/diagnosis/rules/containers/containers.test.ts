@@ -729,7 +729,7 @@ describe('a probe', () => {
       ));
     it('is a startup probe that runs out', () =>
       expect(killing(refused, { app: crashing(0) }, 'Startup').explanation).toMatchInlineSnapshot(
-        `"broken probe-kills: The startup probe for \`app\` checks \`GET /healthz :8080\`, but the connection was refused. The kubelet killed the container. / The kubelet gives up at \`startupProbe.failureThreshold: 3\`, with \`periodSeconds: 10\` and \`initialDelaySeconds: 0\`."`,
+        `"broken probe-kills: The startup probe for \`app\` checks \`GET /healthz :8080\`, but the connection was refused. The kubelet killed the container. / The probe's limit is \`startupProbe.failureThreshold: 3\`, with \`periodSeconds: 10\` and \`initialDelaySeconds: 0\`."`,
       ));
     it("isn't blamed for the app's own exit code", () =>
       expect(killing(refused, { app: crashing(1) }).verdict).toBe('broken crash-loop'));
