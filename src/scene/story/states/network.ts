@@ -12,7 +12,10 @@ const texts = defineTexts('state.network', {
   routes: 'Service {{name}} routes to {{names, pods}}.',
   resolves: 'Service {{name}} has no IP. DNS returns the addresses of {{names, pods}}.',
   empty: 'Service {{name}} has no ready endpoints: no ready pod matches its selector.',
-  ingress: 'The rules of Ingress {{name}} point to Service {{names, and}}.',
+  ingress: {
+    one: 'The rules of Ingress {{name}} point to Service {{names, and}}.',
+    other: 'The rules of Ingress {{name}} point to the Services {{names, and}}.',
+  },
   backend: 'Goes to Service {{name}}, which has {{count, ready endpoint|ready endpoints}}.',
   options: 'Annotations turn on features of one particular ingress controller.',
   noBackend: "Goes to Service {{name}}, which doesn't exist.",
@@ -89,8 +92,9 @@ export const ingressState: DescribeState<'Ingress'> = ({ namespace, name, object
       note: at === 0 ? texts.options() : undefined,
     }));
 
+  const services = [...new Set(routes.map((route) => route.service))];
   return {
-    sentence: texts.ingress({ name, names: shortList(routes.map((route) => route.service)) }),
+    sentence: texts.ingress({ name, names: shortList(services), count: services.length }),
     about: kindTerms.Ingress(),
     closeUp: {
       name: 'annotated',
