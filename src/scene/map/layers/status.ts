@@ -15,6 +15,7 @@ const texts = defineTexts('map.status', {
     one: 'container {{image}}, 1 restart',
     other: 'container {{image}}, {{count}} restarts',
   },
+  restarts: '{{count, restart|restarts}}',
   noImage: "{{name}}: can't pull {{image}}",
   exited: {
     zero: '{{name}}: {{end}}',
@@ -72,11 +73,15 @@ export const status: Layer = {
     if (metadata.deletionTimestamp !== undefined) return [];
     if (!isPlain) return facts.map((fact) => ({ ...fact, icon: 'container' }));
 
-    // A pod without an owner has no row header that names its image.
     const [lone] = containerStatuses;
-    if (metadata.ownerReferences !== undefined || lone?.state?.running === undefined) return [];
+    if (lone?.state?.running === undefined) return [];
 
+    const count = lone.restartCount;
+    if (metadata.ownerReferences !== undefined)
+      return count > 0 ? [{ text: texts.restarts({ count }), icon: 'container' }] : [];
+
+    // A pod without an owner has no row header that names its image.
     const image = shortImage(lone.image, 'digest');
-    return [{ text: texts.lone({ image, count: lone.restartCount }), icon: 'container' }];
+    return [{ text: texts.lone({ image, count }), icon: 'container' }];
   },
 };
