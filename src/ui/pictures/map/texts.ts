@@ -82,6 +82,12 @@ export const roles = defineTexts('map.raft', {
   learner: 'learner',
 });
 
+/** These timers only allow something, which then happens at a component's next check. */
+export const overdue = defineTexts('map.overdue', {
+  lease: 'takeover soon',
+  'node-heartbeat': 'NotReady soon',
+});
+
 /** What happens when a countdown ends. */
 export const countdowns = defineTexts('map.countdown', {
   boot: 'boots in {{time}}',

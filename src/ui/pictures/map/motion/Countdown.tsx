@@ -7,7 +7,7 @@ import { useLanguage } from '../../../i18n/set-up.ts';
 import { rankScene, machineFacts } from '../../../store/picture/scene-store.ts';
 import { minSkipMs, skipWait } from '../../../store/commands/skip-wait.ts';
 import { useLesson, usePage, useRun, useScene } from '../../../store/use-page.ts';
-import { countdowns } from '../texts.ts';
+import { countdowns, overdue } from '../texts.ts';
 import { togetherMs } from '../content/timers.ts';
 import css from '../map.module.css';
 
@@ -76,8 +76,11 @@ export function Countdown({
 }: PillProps) {
   const say = useSay();
   const language = useLanguage();
-  const time = timeLeft(useLeftMs(wait), language);
-  const words = say(countdowns[wait.reason]({ time }));
+  const { reason } = wait;
+  const leftMs = useLeftMs(wait);
+  const time = timeLeft(leftMs, language);
+  const isOverdue = leftMs === 0 && (reason === 'lease' || reason === 'node-heartbeat');
+  const words = say(isOverdue ? overdue[reason]() : countdowns[reason]({ time }));
   return (
     <span className={className} style={style} title={words} data-countdown={wait.reason}>
       {isBrief ? time : words}
