@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PodRecord } from '#scene/history/records.ts';
-import { createRow, isStarting, rowsOf, type Row } from './rows.ts';
+import { countCompletions, createRow, isStarting, rowsOf, type Row } from './rows.ts';
 import { object, ownedBy, pod, service } from '../testing/literals.ts';
 
 /** A row as `name ready/desired`, followed by each line's Services and endpoints. */
@@ -21,6 +21,16 @@ const podOf = (owner: string, name: string, app = owner) =>
   pod(name, 'w1', { ...ownedBy('ReplicaSet', `${owner}-1`), labels: { app } });
 
 describe('rows', () => {
+  it.each([
+    ['0/6', 2, '2/6'],
+    ['4/6', 1, '4/6'],
+    ['1/1', 2, '1/1'],
+  ])('counts a Job that reports %s, with %i finished pods, as %s', (summary, length, count) => {
+    const pods = Array.from({ length }, (_, at) => pod(`p${at}`, 'w1', { mark: 'done' }));
+    const row = createRow('workload', 'a', { object: object('Job', 'a', { summary }), pods });
+    expect(countCompletions(row)).toBe(count);
+  });
+
   it('gives a pod a stub only if an EndpointSlice lists it, whatever its own status says', () => {
     const rows = rowsOf(
       [podOf('web', 'a'), podOf('web', 'b')],

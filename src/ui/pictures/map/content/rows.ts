@@ -73,6 +73,15 @@ export function createRow(kind: Row['kind'], id: string, fields: Partial<Row> = 
 
 export const canOpen = ({ kind }: Row): boolean => kind === 'workload' || kind === 'unowned';
 
+/** Such as `2/6`, for a Job. Its status lags behind its pods, and goes on counting those that were deleted. */
+export function countCompletions({ object, pods }: Row): string | undefined {
+  if (object?.kind !== 'Job') return undefined;
+
+  const [reported = 0, wanted = 0] = object.summary.split('/').map(Number);
+  const done = pods.filter((pod) => podVerdict(pod) === 'done').length;
+  return `${Math.max(reported, Math.min(done, wanted))}/${wanted}`;
+}
+
 type Workloads = ReadonlyMap<string, ObjectRecord>;
 
 /** The outermost workload that owns a pod or object, such as the Deployment behind a ReplicaSet. */

@@ -14,7 +14,7 @@ import { indentOf, publicTypeOf } from '../layout/label-layout.ts';
 import { useLayout, useElementLight } from '../map-context.ts';
 import type { PlacedLine, PlacedRow } from '../layout/plan.ts';
 import { fitsSign, Pod, PodGroup, PodTimer } from './Pods.tsx';
-import { canOpen, isFailing, isStarting, type Row } from '../content/rows.ts';
+import { canOpen, countCompletions, isFailing, isStarting, type Row } from '../content/rows.ts';
 import { usePointedRow } from './use-pointed-row.ts';
 import { Texts } from './Texts.tsx';
 import { headings, notes } from '../texts.ts';
@@ -231,9 +231,8 @@ function ServiceHandle({ line, rect, color }: LineProps & { readonly rect: Rect 
 }
 
 function Count({ row }: { readonly row: Row }) {
-  const { object, ready, desired } = row;
-  const count =
-    desired === undefined ? object?.kind === 'Job' && object.summary : `${ready}/${desired}`;
+  const { ready, desired } = row;
+  const count = desired === undefined ? countCompletions(row) : `${ready}/${desired}`;
   const progress = desired === undefined || ready === desired ? 'settled' : 'changing';
   const hasNone = ready === 0 && progress === 'changing' && !isStarting(row, false);
   return (
