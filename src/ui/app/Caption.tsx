@@ -197,10 +197,14 @@ function useIsChapterOpen(): boolean {
 /** At the title's size, a longer sentence would need a second line in the narrowest window. */
 const maxTitleLength = 62;
 
-/** Between two chapters, the earlier one stays. */
+/** Between two hops, the earlier sentence stays. */
 function PlayingSentence({ isTitle }: { readonly isTitle: boolean }) {
   const say = useSay();
-  const told = useStory(({ motion }) => motion?.hop?.chapter ?? motion?.chapters.at(-1));
+  const isReplay = useIsReplay();
+  const told = useStory(
+    ({ motion }) =>
+      motion?.hop?.chapter ?? (isReplay ? motion?.lastTold : undefined) ?? motion?.chapters.at(-1),
+  );
   if (told === undefined) return null;
 
   const text = say(told.sentence);
