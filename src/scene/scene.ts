@@ -61,6 +61,8 @@ import { rankRecords } from './view/subject.ts';
 export interface SceneSetup {
   readonly epochMs: number;
   readonly machines: readonly MachineRecord[];
+  /** Whether the page leaves the demo shop out of its pictures. */
+  readonly hidesDemo?: boolean;
   /** Processes that are already running when the scene starts observing. */
   readonly processes: readonly {
     readonly machine: string;
@@ -120,15 +122,20 @@ export class Scene {
   /** Counts events other than idle background activity. */
   interesting = 0;
   private forgottenMs = 0;
+  private readonly hidesDemo: boolean;
   private latestMoment: { key: string; infrastructure: Infrastructure } | undefined;
 
   constructor(setup: SceneSetup) {
+    this.hidesDemo = setup.hidesDemo ?? false;
     this.store = new SceneStore();
     this.moments = new Moments(this.trace);
 
     const { trace, store, keys, observations, requests, faults, visits } = this;
     this.timeline = new TimelineRecorder(store, keys, trace);
-    this.effects = new EffectLog({ trace, store, keys, observations, requests, faults, visits });
+    this.effects = new EffectLog(
+      { trace, store, keys, observations, requests, faults, visits },
+      this.hidesDemo,
+    );
     this.stories = new Stories(this.effects, trace, (at) => this.snapshot(at.atMs, at.event));
     this.stored = new StoreReducer(this.keys);
     this.stored.containers.onChange = (pod) => this.timeline.seeActual(this.context.nowMs, pod);
@@ -553,6 +560,7 @@ export class Scene {
       files: this.files,
       faults: this.faults,
       visits: this.visits,
+      hidesDemo: this.hidesDemo,
       requests: this.requests,
       infrastructureAt: (time) => this.infrastructureAt(time),
       applicationAt: (time) => this.applicationAt(time),

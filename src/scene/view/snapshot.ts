@@ -24,6 +24,8 @@ import type { Infrastructure } from './infrastructure.ts';
 export interface History {
   /** The date at virtual time 0, in milliseconds since 1970. */
   readonly epochMs: number;
+  /** Whether the page leaves the demo shop out of its pictures. */
+  readonly hidesDemo?: boolean;
   readonly keys: KeyStore;
   readonly log: EventLog;
   readonly files: FileLog;
@@ -137,7 +139,7 @@ export class Snapshot {
 
   /** What the user cares about at this moment. */
   get ranking(): Ranking {
-    return (this.ranked ??= rankRecords(this.everyRecord()));
+    return (this.ranked ??= rankRecords(this.everyRecord(), this.history.hidesDemo));
   }
 
   get infrastructure(): Infrastructure {

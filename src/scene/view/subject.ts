@@ -45,8 +45,15 @@ export class Ranking {
   readonly isDemoInStory: boolean;
   private readonly visited: ReadonlySet<string>;
 
-  /** `visited` are the Services that have visitors, with their pods and those pods' workloads. */
-  constructor(workloads: readonly Installed[] = [], visited: readonly Named[] = []) {
+  /**
+   * `visited` are the Services that have visitors, with their pods and those pods' workloads. A demo that
+   * the page hides is in no story.
+   */
+  constructor(
+    workloads: readonly Installed[] = [],
+    visited: readonly Named[] = [],
+    hidesDemo = false,
+  ) {
     const shop = workloads.filter(({ namespace }) => namespace === demoNamespace);
     const hasDemoImage = shop.some(({ image }) => image?.startsWith(demoImagePrefix));
     // Once the user adds a workload to the shop, it's their application.
@@ -59,7 +66,7 @@ export class Ranking {
 
     const hasOwnApp = workloads.some((each) => !shop.includes(each) && keyOf(each) !== exampleKey);
     const hasOwnVisitors = visited.some(({ namespace }) => namespace !== demoNamespace);
-    this.isDemoInStory = this.demo !== 'absent' && !hasOwnApp && !hasOwnVisitors;
+    this.isDemoInStory = this.demo !== 'absent' && !hidesDemo && !hasOwnApp && !hasOwnVisitors;
   }
 
   readonly isDemo = ({ namespace }: Named): boolean =>
@@ -90,7 +97,7 @@ const visitedServices = (traffic: readonly TrafficRecord[]) =>
   );
 
 /** The ranking for the scene's records. It reads them all, so don't call it for each object. */
-export function rankRecords(all: Iterable<SceneRecord>): Ranking {
+export function rankRecords(all: Iterable<SceneRecord>, hidesDemo = false): Ranking {
   const records = [...all];
   const objects = records.filter((each) => each.table === 'object');
   const pods = records.filter((each) => each.table === 'pod');
@@ -117,7 +124,11 @@ export function rankRecords(all: Iterable<SceneRecord>): Ranking {
   };
 
   const owners = ownersOf(behind);
-  return new Ranking(workloads, [...services, ...behind, ...owners, ...ownersOf(owners)]);
+  return new Ranking(
+    workloads,
+    [...services, ...behind, ...owners, ...ownersOf(owners)],
+    hidesDemo,
+  );
 }
 
 /** The same for an application, which may be a plan or a file, and so have no records. */

@@ -76,6 +76,7 @@ export function playRun(
       isWide() &&
       page.can.keepSpareWorld &&
       (run.nodes ?? run.shape?.workers ?? 0) <= maxNodesWithSpare,
+    hidesDemo: page.scene.hidden !== undefined,
     untilMs: options.untilMs,
     defersDownload: options.defersDownload ?? false,
   });
