@@ -1,6 +1,6 @@
 // Puts a figure's captions together from what the page says: its chapters and its outcome.
 import { formatText } from '#actions/formats.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { Sentence } from '#actions/text.ts';
 import { factsOfRecords } from '#scene/facts/facts.ts';
 import { describeWorkloads } from '#scene/facts/workload.ts';
 import type { SceneRecord } from '#scene/history/records.ts';
@@ -9,10 +9,6 @@ import type { Chapter } from '#scene/story/chapters.ts';
 import type { Outcome } from '#session/protocol.ts';
 import { limits, type Script } from './script.ts';
 import { workloadsIn } from './situations.ts';
-
-const texts = defineTexts('figureResult', {
-  notRestarted: "The kubelet hasn't restarted it.",
-});
 
 /** The sentences of one caption, the most important first. */
 export type Caption = readonly (Sentence | undefined)[];
@@ -58,17 +54,6 @@ export function countDrawnPods(records: Records, focus: Focus): Sentence | undef
   });
 
   return counts.length > 0 ? describeWorkloads(counts) : undefined;
-}
-
-/** Undefined unless exactly one pod has stopped being Ready, and still has the same containers. */
-export function describeUnready(before: Records, now: Records): Sentence | undefined {
-  const [pod, ...others] = workloadsIn(now)
-    .flatMap(({ pods }) => pods)
-    .filter(({ mark }) => mark !== 'ready');
-  const was = pod && factsOfRecords(before).pod(pod.uid);
-  const isSame = was?.mark === 'ready' && pod?.mark === 'running' && pod.restarts === was.restarts;
-
-  return isSame && others.length === 0 ? texts.notRestarted() : undefined;
 }
 
 const countsPods = ({ topic, text }: Sentence): boolean =>

@@ -6,11 +6,13 @@ import { addOnsFile, markAutomatic } from '#actions/automatic-line.ts';
 import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
 import { metrics } from '#api/add-ons/metrics.ts';
+import { podVerdict } from '#scene/facts/verdicts.ts';
 import { applyDiff } from '#scene/history/diff.ts';
 import type { SceneRecord } from '#scene/history/records.ts';
 import { noFocus, rowId } from '#scene/map/focus.ts';
 import { playActions } from '#scene/story/testing/play.ts';
 import { experiments, scriptOf } from '#scene/timeline/testing/experiments.ts';
+import { isOwn } from '#scene/view/application.ts';
 import { LocalSession } from '#session/local-session.ts';
 import { openCluster } from '#session/run/open-cluster.ts';
 import { newRun, shopRun } from '#session/run/opening.ts';
@@ -444,7 +446,12 @@ test.each<[string, number, readonly Command[]]>([
     isCut || key === 'before' ? [] : `${step} ${caption}`,
   );
   expect(captions).toEqual([...new Set(captions)]);
-  if (name === 'toleration') expect(captions.at(-1)).toMatch(/trainer tolerate .* web don't/);
+  if (name === 'toleration')
+    expect(captionOf(draft.recording, 'chapter-scheduler')).toMatch(
+      /trainer tolerate .* web don't/,
+    );
+  if (name === 'probes') expect(captions.at(-1)).toContain('has restarted a container of web-');
+  if (name === 'rollback') expect(captions.join()).toContain('web now runs the image nginx:1.26.');
   if (name === 'requests') expect(draft.outline.changeBefore?.index).toBe(0);
   if (name === 'requests') expect(frames.at(-1)?.command?.output).toMatch(/^RemoteAddr/);
 });
@@ -490,6 +497,65 @@ const slowProbe =
 const captionOf = ({ stops }: Recording, key: string) =>
   stops.find((each) => each.key === key)?.caption;
 
+/** The pods in the frame at which a stop rests. */
+function podsAt({ stops, frames }: Recording, key: string) {
+  const { last = -1 } = stops.find((each) => each.key === key) ?? {};
+  const table = new Map<string, SceneRecord>();
+  for (const { diff } of frames.slice(0, last + 1)) applyDiff(table, diff);
+
+  return [...table.values()].filter((each) => each.table === 'pod').filter(isOwn);
+}
+
+test("a Job's first wave runs in its stop, and its second has a stop of its own", async () => {
+  const containers = [{ name: 'work', image: 'busybox', command: ['sleep', '5'] }];
+  const template = { spec: { restartPolicy: 'Never', containers } };
+  const spec = { completions: 6, parallelism: 2, template };
+  const job = { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'work' }, spec };
+  const { recording } = await draftOf(saveAndApply(JSON.stringify(job)), 40, {
+    run: newRun('default'),
+  });
+
+  expect(podsAt(recording, 'chapter-kubelet').map(podVerdict)).toEqual(['ready', 'ready']);
+  expect(podsAt(recording, 'chapter-wave')).toHaveLength(4);
+  expect(captionOf(recording, 'chapter-wave')).toContain('at most 2 pods at a time');
+});
+
+test('a pod is drawn only once etcd has stored it', async () => {
+  const { recording } = await draftOf([bare('app', {})], 10, { run: newRun('default') });
+
+  expect(podsAt(recording, 'chapter-request')).toEqual([]);
+  expect(podsAt(recording, 'chapter-etcd')).toHaveLength(1);
+});
+
+test('a canary starts on Apps, without the stops that only the map can show', async () => {
+  const stable = workload('Deployment', 'web');
+  const canary = stable.replace('name: web', 'name: canary').replace('replicas: 3', 'replicas: 1');
+  const draft = await draftOf(
+    [
+      ...saveAndApply(stable),
+      typed('kubectl expose deploy web --port=80'),
+      ...saveAndApply(canary.replaceAll('{app: web}', '{app: web, track: canary}')),
+    ],
+    15,
+    { run: newRun('default') },
+  );
+  const cutKeys = ({ stops }: Recording) => stops.flatMap(({ key, isCut }) => (isCut && key) || []);
+
+  expect(draft.outline.attributes['view']).toBe('apps');
+  expect(captionOf(draft.recording, 'result')).toContain('3 pods of web and 1 of canary');
+  expect(cutKeys(draft.recording)).toEqual(['chapter-scheduler', 'chapter-kubelet']);
+
+  const edits = new CaptionEdits();
+  edits.read(draft.footage, parse(draft.markup));
+
+  const moved = editAttributes(draft.markup, {
+    view: undefined,
+    ...draft.outline.pictures.machines,
+  });
+  const again = recordFootage(parse(moved), openCluster);
+  expect(cutKeys(applyCaptions(again, parse(edits.write(moved, again, parse(moved)))))).toEqual([]);
+});
+
 test('a rollout names both of its limits, and shows its versions', async () => {
   const limited = workload('Deployment', 'app', slowProbe).replace(
     'replicas: 3',
@@ -506,6 +572,12 @@ test('a rollout names both of its limits, and shows its versions', async () => {
     /maxSurge: 1.*maxUnavailable: 2/,
   );
   expect(draft.outline.attributes['layer']).toBe('versions');
+
+  // The still of its waves has both versions.
+  const images = podsAt(draft.recording, 'chapter-kubelet').map(
+    ({ containers }) => containers[0]?.image,
+  );
+  expect(new Set(images).size).toBe(2);
 });
 
 test("a drain has its budget on the row, and doesn't count the shop", async () => {

@@ -112,7 +112,10 @@ export class CaptionEdits {
 
   /** Only what the author has changed. */
   save(): SavedCaptions {
-    const changed = [...this.edits].filter(([, edit]) => edit.caption !== undefined || edit.isCut);
+    const changed = [...this.edits].filter(
+      ([, edit]) => (edit.caption ?? edit.isCut) !== undefined,
+    );
+
     return Object.fromEntries(changed);
   }
 
@@ -121,15 +124,18 @@ export class CaptionEdits {
     const steps = identify(footage, script);
 
     for (const { step, segments, key, caption, isCut } of applyCaptions(footage, script).stops)
-      for (const { id, key: own, text } of steps[step - 1] ?? []) {
+      for (const { id, key: own, text, isSpare = false } of steps[step - 1] ?? []) {
         if (!segments.some((each) => each.key === own)) continue;
         if (key === undefined ? own === 'before' : key !== own) continue;
 
-        this.edits.set(id, { caption: caption === text ? undefined : caption, isCut });
+        this.edits.set(id, {
+          caption: caption === text ? undefined : caption,
+          isCut: isCut === isSpare ? undefined : isCut,
+        });
       }
   }
 
-  /** Gives every segment a caption: the author's, or else ours. */
+  /** Gives every segment a caption: the author's, or else ours. A spare one is cut, unless they have edited it. */
   write(markup: string, footage: Footage, script: Script): string {
     return editSteps(markup, (steps, document) => {
       for (const [index, segments] of identify(footage, script).entries()) {
@@ -138,7 +144,10 @@ export class CaptionEdits {
 
         // Only the first step needs to say how things stood.
         const listed = segments
-          .map(({ id, key, text }) => ({ key, text, ...this.edits.get(id) }))
+          .map(({ id, key, text, isSpare }) => {
+            const { caption, isCut } = this.edits.get(id) ?? {};
+            return { key, text, caption, isCut: isCut ?? (isSpare && caption === undefined) };
+          })
           .filter(({ key, text, caption }) => key !== 'before' || caption || (index === 0 && text));
         const captions = listed.map(({ key, text, caption = text }) => [key, caption]);
 
@@ -160,5 +169,5 @@ export class CaptionEdits {
 
 /** An author's edits, by the id of their segment. */
 export type SavedCaptions = Readonly<
-  Record<string, { readonly caption?: string | undefined; readonly isCut: boolean }>
+  Record<string, { readonly caption?: string | undefined; readonly isCut?: boolean | undefined }>
 >;

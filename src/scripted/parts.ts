@@ -2,7 +2,7 @@
 import { first } from '#api/meta/order.ts';
 import { findMachine } from '#lesson/actions.ts';
 import { rowOf } from '#scene/map/focus.ts';
-import type { MachineRecord, SceneRecord } from '#scene/history/records.ts';
+import type { MachineRecord, PodRecord, SceneRecord } from '#scene/history/records.ts';
 import { shortMachine } from '#scene/history/names.ts';
 import { jobOf } from '#scene/history/well-known.ts';
 import {
@@ -238,13 +238,24 @@ function focusOn(
   };
 }
 
-/** The rows with a pod that fails, or that waits for a node. Only an open row says why. */
-export function troubledRows(records: readonly SceneRecord[], nowMs: number): readonly ElementId[] {
+/**
+ * The rows with a pod that fails, or that waits for a node. Only an open row says why, and counts the restarts
+ * that a probe has caused.
+ */
+export function troubledRows(
+  records: readonly SceneRecord[],
+  nowMs: number,
+  hasProbeFailed: boolean,
+): readonly ElementId[] {
+  const isTroubled = ({ mark, node, createdMs, restarts }: PodRecord) =>
+    mark === 'failing' ||
+    (node === '' && nowMs - createdMs > 1000) ||
+    (hasProbeFailed && restarts > 0);
+
   const stored = storedIn(records);
   return stored
     .filter((each) => each.table === 'pod')
-    .filter(isOwn)
-    .filter((pod) => pod.mark === 'failing' || (pod.node === '' && nowMs - pod.createdMs > 1000))
+    .filter((pod) => isOwn(pod) && isTroubled(pod))
     .flatMap((pod) => rowOf(pod, stored) ?? []);
 }
 

@@ -16,6 +16,7 @@ import { addOnKinds, findNeededAddOns } from '#tutorial/needed-add-ons.ts';
 import { claimsOf } from '#tutorial/claims.ts';
 import { Cluster } from './cluster.ts';
 import { chooseColors } from './colors.ts';
+import { choosePrintedLine } from './printed-line.ts';
 import { showWhole } from './requests.ts';
 import { StepSegments } from './segments.ts';
 import { findPart, isDrawn, stage, troubledRows, usualNames } from './parts.ts';
@@ -49,10 +50,6 @@ const recentSeconds = 6;
 /** The page holds a hop until its chapter has been read. A figure holds it only this long after its arrows. */
 const hopRestMs = 700;
 const addOnCheckMs = 10_000;
-
-/** The URL in a client's error can fill several lines, and kubectl's last line starts in mid-sentence. */
-const shorten = (output: string): string =>
-  output.replace(/^from server for: ".*?": /, '').replace(/("https:\/\/[^/"]+\/)[^"]{20,}/g, '$1…');
 
 function hasTarget(dot: Dot, focus: Focus): boolean {
   // A control plane in one box has no connections on which heartbeats could travel.
@@ -558,18 +555,11 @@ class Recorder {
     const { stepTurns, sceneMs } = this.cluster;
     const turns = sceneMs < this.current.busyMs ? [] : stepTurns;
     const failed = turns.find(({ exitCode = 0 }) => exitCode !== 0);
-    const lines = (failed ?? turns.at(-1))?.output.trim().split('\n') ?? [];
-    // `kubectl exec` ends with the exit code, which says less than the program's own error.
-    // Of a web page, only the title says anything, and of an apply, only what it changed.
-    const output =
-      /<title>.*<\/title>(?=[^]*<\/html>$)/.exec(lines.join('\n'))?.[0] ??
-      lines.findLast((each) => !/^command terminated| unchanged$/.test(each)) ??
-      lines[0] ??
-      '';
+    const output = choosePrintedLine((failed ?? turns.at(-1))?.output ?? '');
     const line = others.length === 0 ? first : `${first} …`;
     return {
       line: line.slice(0, 200),
-      output: shorten(output).slice(0, 200),
+      output: output.slice(0, 200),
       hasFailed: failed !== undefined,
     };
   }
@@ -653,7 +643,9 @@ class Recorder {
 
     const records = cluster.records();
 
-    for (const row of troubledRows(records, cluster.sceneMs)) this.openRows.add(row);
+    const hasProbeFailed = this.motion?.chapters.some(({ kind }) => kind === 'probe') === true;
+    for (const row of troubledRows(records, cluster.sceneMs, hasProbeFailed))
+      this.openRows.add(row);
 
     const last = frames.at(-1);
     const staged = stage(step, records, this.openRows, this.script.view);

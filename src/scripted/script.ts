@@ -165,8 +165,10 @@ export interface Segment {
   readonly states: readonly string[];
   /** Set between two chapters, where the segment's caption isn't true yet. */
   readonly isLeadIn?: boolean;
+  /** Set if it adds nothing to its figure. A draft lists it as cut. */
+  readonly isSpare?: boolean;
   /** Set if it's a chapter. */
-  readonly chapter?: Pick<Chapter, 'actor' | 'arrows'> | undefined;
+  readonly chapter?: Pick<Chapter, 'actor' | 'arrows' | 'scope'> | undefined;
   /** For a request's stop, the stretch of the path that it tells. A note can point at it. */
   readonly leg?: ElementId | undefined;
   /** Our own sentence for it. */

@@ -1,21 +1,24 @@
 // Divides a step that has `captions` into segments: one for each chapter, and one for the result.
 // Each frame also gets the names of the states that it shows.
 import type { Command } from '#actions/command.ts';
+import type { Sentence } from '#actions/text.ts';
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { podVerdict } from '#scene/facts/verdicts.ts';
 import type { SceneRecord } from '#scene/history/records.ts';
 import type { Chapter } from '#scene/story/chapters.ts';
 import { atOnceMs } from '#scene/story/hops.ts';
+import { podElementId } from '#scene/story/story.ts';
 import type { Motion } from '#session/protocol.ts';
 import {
   countDrawnPods,
   describeChapter,
   describeResult,
-  describeUnready,
   drawnWorkloads,
   formatCaption,
   type Caption,
 } from './captions.ts';
 import type { Cluster } from './cluster.ts';
+import { describeChanges, describeParallelism, describeUnready } from './remarks.ts';
 import { showRequests } from './request-frames.ts';
 import { describeTraffic, findDecisions, type Decision } from './requests.ts';
 import { frameMs, type RecordedFrame, type Script, type Segment, type Staging } from './script.ts';
@@ -35,18 +38,27 @@ interface Start {
   readonly caption: Caption;
   readonly chapter?: Chapter;
   /** The input whose chapter it is. */
-  readonly root?: Motion['root'];
+  readonly root?: Motion['root'] | undefined;
   readonly decision?: Decision;
 }
 
+const endsPod = ({ diff }: RecordedFrame): boolean =>
+  diff.removed.some(({ table }) => table === 'pod') ||
+  diff.updated.some((each) => each.table === 'pod' && podVerdict(each) === 'exited');
+
 /** How many of these frames show the chapter itself. In the others, the cluster has moved on. */
-function countOwnFrames(frames: readonly RecordedFrame[], { chapter, root }: Start): number {
+function countOwnFrames(frames: readonly RecordedFrame[], start: Start): number {
+  const { chapter, root } = start;
   if (chapter === undefined) return frames.length;
 
   const isOwnHop = ({ motion }: RecordedFrame) =>
     motion?.root === root && motion?.hop?.chapter?.number === chapter.number;
-  // Every wave of new pods plays under the kubelet's chapter.
-  const untilMs = chapter.kind === 'kubelet' ? Infinity : chapter.atMs + promptMs;
+  // The kubelet's chapter lasts while it starts pods, until one has ended. So a rollout's still has both versions.
+  const isLasting = chapter.kind === 'kubelet';
+  const ended = isLasting ? frames.findIndex((frame, at) => at > 0 && endsPod(frame)) : -1;
+  if (ended > 0) return countOwnFrames(frames.slice(0, ended), start);
+
+  const untilMs = isLasting ? Infinity : chapter.atMs + promptMs;
   const lastHop = frames.findLastIndex((frame) => isOwnHop(frame) && frame.sceneMs <= untilMs);
   const end = frames.findIndex(
     ({ motion, sceneMs }, at) =>
@@ -54,6 +66,12 @@ function countOwnFrames(frames: readonly RecordedFrame[], { chapter, root }: Sta
   );
 
   return end < 0 ? frames.length : end;
+}
+
+function tableAfter(frames: readonly RecordedFrame[], before: readonly SceneRecord[]) {
+  const table = new Map(before.map((record) => [record.id, record]));
+  for (const { diff } of frames) applyDiff(table, diff);
+  return table;
 }
 
 /**
@@ -66,11 +84,7 @@ function showMoments(
   before: readonly SceneRecord[],
 ): readonly RecordedFrame[] {
   const frames = [...all];
-  const tableBefore = (end: number) => {
-    const table = new Map(before.map((record) => [record.id, record]));
-    for (const { diff } of frames.slice(0, end)) applyDiff(table, diff);
-    return table;
-  };
+  const tableBefore = (end: number) => tableAfter(frames.slice(0, end), before);
 
   for (const [index, start] of starts.entries()) {
     const { from, chapter } = start;
@@ -90,6 +104,28 @@ function showMoments(
   return frames;
 }
 
+/** Nothing exists before etcd has stored it, so the picture stays as it was until that chapter. */
+function holdUntilStored(
+  frames: readonly RecordedFrame[],
+  starts: readonly Start[],
+  before: readonly SceneRecord[],
+): readonly RecordedFrame[] {
+  // The stops before it are `before` and the request.
+  const { from = 0, chapter } = starts[2] ?? {};
+  if (chapter?.kind !== 'etcd' || from < 2) return frames;
+
+  const { details, apps } = frames[0] as RecordedFrame;
+  const diff = diffBetween(
+    tableAfter(frames.slice(0, 1), before),
+    tableAfter(frames.slice(0, from + 1), before),
+  );
+
+  return frames.map((frame, at) => {
+    if (at === 0 || at > from) return frame;
+    return at === from ? { ...frame, diff } : { ...frame, details, apps, diff: noChange };
+  });
+}
+
 /** Lights the chapter's actor and its pod, and no other component, unless the author has highlighted something. */
 function lightActor(
   frames: readonly RecordedFrame[],
@@ -100,7 +136,9 @@ function lightActor(
 
   // "One web pod fails its probe" has to show which one.
   const pods = chapter?.acting.filter((id) => id.startsWith('pod:') && id !== actor) ?? [];
-  const lit = [drawnAs(actor), ...(pods.length === 1 ? pods : [])];
+  const isPeer = (id: string) => id !== actor && [id, actor].every((it) => it.endsWith('/kubelet'));
+  const peers = chapter?.acting.filter(isPeer) ?? [];
+  const lit = [drawnAs(actor), ...peers, ...(pods.length === 1 ? pods : [])];
 
   // Frames that share a staging are laid out only once.
   const restage = memoizeByIdentity((staging: Staging) => ({ ...staging, lit }));
@@ -115,6 +153,48 @@ function lightActor(
     const hop = { ...motion.hop, chapter, arrows: isOwn ? motion.hop.arrows : [] };
     return { ...frame, staging: restage(staging), motion: { ...motion, hop } };
   });
+}
+
+/** The stop at which the controllers create pods for the second time, as for a Job. A rollout has its own sentence for that. */
+function findSecondWave(
+  frames: readonly RecordedFrame[],
+  starts: readonly Start[],
+): Start | undefined {
+  const first = starts.find(({ chapter }) => chapter?.kind === 'kubelet');
+  if (first === undefined || first.chapter?.scope === 'ongoing') return undefined;
+
+  const isCreation = ({ motion }: RecordedFrame) =>
+    motion?.hop?.chapter?.kind === 'controllers' &&
+    motion.root === first.root &&
+    motion.heldPods.length > 0;
+  const from = frames.findIndex((frame, at) => at > first.from && isCreation(frame));
+  const { motion, sceneMs: atMs = 0 } = frames[from] ?? {};
+  const { chapter, acting = [], arrows = [] } = motion?.hop ?? {};
+  // It may have opened a chapter of its own.
+  if (chapter === undefined || starts.some((start) => start.from === from)) return undefined;
+
+  return {
+    key: 'chapter-wave',
+    from,
+    root: first.root,
+    chapter: { ...chapter, kind: 'wave', acting, arrows, atMs },
+    caption: [chapter.sentence],
+  };
+}
+
+/** Whether the picture can't show what the stop tells, or the next one tells the same. */
+function isSpare(
+  { key, chapter, caption }: Start,
+  next: Start | undefined,
+  isApps: boolean,
+): boolean {
+  if (next === undefined) return false;
+  if (chapter === undefined) return key === 'action' && caption.every((each) => each === undefined);
+  if (chapter.kind === 'completion') return next.key === 'result';
+
+  // Apps draws no component, but it does draw the pods that the controllers create.
+  const isPlain = chapter.scope === 'usual' && caption.filter(Boolean).length === 1;
+  return isApps && isPlain && !['controllers', 'wave'].includes(chapter.kind);
 }
 
 export class StepSegments {
@@ -201,11 +281,17 @@ export class StepSegments {
         !found.slice(0, at).some((each) => sameData(each.chapter.sentence, chapter.sentence)),
     );
 
-    return told.map((start, at) => {
+    const starts: readonly Start[] = told.map((start, at) => {
       const { kind } = start.chapter;
       const { length } = told.slice(0, at).filter(({ chapter }) => chapter.kind === kind);
       return { ...start, key: length === 0 ? `chapter-${kind}` : `chapter-${kind}-${length + 1}` };
     });
+
+    const wave = findSecondWave(frames, starts);
+    const { staging } = frames.at(-1) as RecordedFrame;
+    return [...starts, ...(wave ? [wave] : [])]
+      .sort((a, b) => a.from - b.from)
+      .map((start) => ({ ...start, caption: [...start.caption, this.remarkOn(start, staging)] }));
   }
 
   /** The result begins with the last change, but not before the last chapter is over. */
@@ -229,16 +315,34 @@ export class StepSegments {
     };
   }
 
-  /** What the chapters leave unsaid, because it didn't happen. */
-  private remarksOn(chapters: readonly Start[], { focus }: Staging): Caption {
+  /** The field that decided in a chapter, where the story has followed only one pod. */
+  private remarkOn({ key, chapter }: Start, { focus }: Staging): Sentence | undefined {
     const { cluster } = this;
-    const has = (kind: string) => chapters.some(({ chapter }) => chapter?.kind === kind);
-    const records = cluster.records();
-    if (has('probe')) return [describeUnready(this.before, records)];
-    if (!has('scheduler') || focus.layer !== 'labels') return [];
+    const drawn = drawnWorkloads(cluster.records(), focus);
+    const objectsOf = (...kinds: string[]) =>
+      cluster.local.query({ query: 'objects', kinds }) ?? [];
+    if (key === 'chapter-scheduler' && focus.layer === 'labels')
+      return describeTolerations(objectsOf('Node', 'Pod'), drawn);
+    if (chapter?.kind !== 'wave') return undefined;
 
-    const objects = cluster.local.query({ query: 'objects', kinds: ['Node', 'Pod'] }) ?? [];
-    return [describeTolerations(objects, drawnWorkloads(records, focus))];
+    const pod = drawn
+      .flatMap(({ pods }) => pods)
+      .find(({ namespace, name }) => chapter.acting.includes(podElementId(`${namespace}/${name}`)));
+
+    return pod && describeParallelism(objectsOf('Job'), pod);
+  }
+
+  /** What the outcome leaves unsaid. */
+  private remarksOnResult(chapters: readonly Start[], frames: readonly RecordedFrame[]): Caption {
+    const { focus } = (frames.at(-1) as RecordedFrame).staging;
+    const records = this.cluster.records();
+    const drawn = drawnWorkloads(records, focus);
+    const hasProbe = chapters.some(({ chapter }) => chapter?.kind === 'probe');
+
+    return [
+      hasProbe ? describeUnready(this.before, drawn) : undefined,
+      ...describeChanges(this.before, records, drawn),
+    ];
   }
 
   /** All of a request's decisions take a moment, so its stops share one frame. */
@@ -283,7 +387,7 @@ export class StepSegments {
     const outcome = this.findResult(frames, chapters.at(-1) ?? action);
     const result = {
       ...outcome,
-      caption: [...outcome.caption, ...this.remarksOn(chapters, staging)],
+      caption: [...outcome.caption, ...this.remarksOnResult(chapters, frames)],
     };
     const [first, ...others] = chapters;
     if (first?.chapter === undefined || first.chapter.atMs - this.startMs > promptMs)
@@ -295,7 +399,7 @@ export class StepSegments {
   /** Call with the step's frames once it's over. Returns them with their segments. */
   divide(recorded: readonly RecordedFrame[], script: Script): readonly RecordedFrame[] {
     const starts = this.findStarts(recorded);
-    const frames = showMoments(recorded, starts, this.before);
+    const frames = holdUntilStored(showMoments(recorded, starts, this.before), starts, this.before);
 
     let leftOver: readonly RecordedFrame[] = [];
 
@@ -304,6 +408,7 @@ export class StepSegments {
       const text = formatCaption(caption, script);
       const first = frames[from] as RecordedFrame;
       const isResult = key === 'result';
+      const spare = isSpare(start, starts[at + 1], script.view === 'apps');
 
       // Segments that begin in the same frame each get a copy of it.
       const opening = from === starts[at - 1]?.from ? repeatsOf(first, 1) : [first];
@@ -320,7 +425,7 @@ export class StepSegments {
         const isEarly = !isResult && (states[0] === 'start' || decision !== undefined);
         return {
           ...frame,
-          segment: { key, states, text, isLeadIn, chapter, leg: decision?.leg },
+          segment: { key, states, text, isLeadIn, isSpare: spare, chapter, leg: decision?.leg },
           command: command && isEarly ? { ...command, output: '' } : command,
           // Once the result is there, the time that the author spent looking at it is no news.
           laterMs: (isResult && !isLeadIn && !this.situation.isPassing ? first : frame).laterMs,

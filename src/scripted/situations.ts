@@ -38,17 +38,18 @@ function ofControlPlane(before: Records, now: Records): Situation | undefined {
 }
 
 /** A row of the map. A pod without an owner counts as a workload of its own. */
-interface Workload {
+export interface Workload {
   /** Its name in a script. */
   readonly id: string;
   readonly row: ElementId;
+  readonly namespace: string;
   readonly name: string;
   readonly wanted: number | undefined;
   readonly pods: readonly PodRecord[];
 }
 
 /** The user's workloads, oldest first. */
-export function workloadsIn(records: Records): readonly (Workload & { namespace: string })[] {
+export function workloadsIn(records: Records): readonly Workload[] {
   const stored = records
     .filter((each) => each.table === 'pod' || each.table === 'object')
     .filter(isOwn);

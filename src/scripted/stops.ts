@@ -118,14 +118,18 @@ function stretch(
 }
 
 /** Between two chapters, the earlier caption stays until a pod changes, which could make it false. */
-function captionLeadIn(frames: readonly RecordedFrame[], earlier = ''): readonly RecordedFrame[] {
+function captionLeadIn(
+  frames: readonly RecordedFrame[],
+  previous: RecordedFrame | undefined,
+): readonly RecordedFrame[] {
+  const isOngoing = previous?.segment?.chapter?.scope === 'ongoing';
   const changeAt = frames.findIndex(({ diff }) =>
     [...diff.added, ...diff.updated, ...diff.removed].some(({ table }) => table === 'pod'),
   );
 
   return frames.map((frame, at) => ({
     ...frame,
-    caption: changeAt < 0 || at < changeAt ? earlier : '',
+    caption: isOngoing || changeAt < 0 || at < changeAt ? (previous?.caption ?? '') : '',
   }));
 }
 
@@ -181,7 +185,7 @@ export function applyCaptions(footage: Footage, script: Script): Recording {
       const isState = stop.key !== stop.segments[0]?.key;
       const leadIn = own.filter(({ segment }) => !isState && segment?.isLeadIn);
       const count = stop.key === undefined ? 0 : framesToRead(caption, isKnown);
-      frames.push(...captionLeadIn(leadIn, frames.at(-1)?.caption));
+      frames.push(...captionLeadIn(leadIn, frames.at(-1)));
       frames.push(...stretch(own.slice(leadIn.length), count, isState));
       shown = new Map(table);
     }

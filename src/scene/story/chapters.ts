@@ -22,6 +22,11 @@ export interface Chapter {
   /** Its heading in Step through. */
   readonly beat: string;
   readonly sentence: Sentence;
+  /**
+   * `usual` is a stage that went as it does for any workload. `ongoing` is a sentence that holds for every
+   * later wave of pods too.
+   */
+  readonly scope?: 'usual' | 'ongoing' | undefined;
   /** The component or the machine that acted, if the story names one. */
   readonly actor: ElementId | undefined;
   /** Everything that its first hop lights, and that hop's messages. */
@@ -33,6 +38,8 @@ export interface Chapter {
   readonly step: number;
   readonly atMs: number;
 }
+
+type Telling = Pick<Chapter, 'sentence' | 'scope'>;
 
 /** A hop, with the story's chapters as they stand once it has begun. */
 export interface ToldHop extends Hop {
@@ -113,7 +120,7 @@ class ChapterList {
 
     for (const step of steps) {
       const isNews = this.isNews(step, hop);
-      if (isNews) this.open(step, hop, this.usualSentence(step, hop) ?? step.sentence);
+      if (isNews) this.open(step, hop, this.usualTelling(step, hop) ?? step);
       this.addSettings(step);
       if (isNews) openings.push(this.openingOf(step, hop));
     }
@@ -165,8 +172,9 @@ class ChapterList {
       this.birthChapters.set(stage, { number: earlier.number, fromMs: earlier.atMs });
 
     if (joins === undefined && !this.birthChapters.has(stage)) {
-      const sentence = this.particularStep(hop, birth)?.sentence ?? birth.sentence;
-      this.open({ ...lead, arrows: birth.arrows, highlighted: hop.acting }, hop, sentence, actor);
+      const usual: Telling = { sentence: birth.sentence, scope: 'usual' };
+      const telling = this.particularStep(hop, birth) ?? usual;
+      this.open({ ...lead, arrows: birth.arrows, highlighted: hop.acting }, hop, telling, actor);
       this.birthChapters.set(stage, { number: this.chapters.length, fromMs: birth.fromMs });
     }
 
@@ -269,7 +277,7 @@ class ChapterList {
     return !step.isRoutine && step.kind !== 'scheduling';
   }
 
-  private open(step: NumberedStep, { wave }: Hop, sentence: Sentence, actor = actorOf(step)): void {
+  private open(step: NumberedStep, { wave }: Hop, telling: Telling, actor = actorOf(step)): void {
     const kind = kindOf(step);
     const number = this.chapters.length + 1;
     if (kind === 'kubelet' && wave?.replaces === true) this.rollout = number;
@@ -278,7 +286,8 @@ class ChapterList {
       number,
       kind,
       beat: kind === 'stop' ? 'problem' : step.beat,
-      sentence,
+      sentence: telling.sentence,
+      scope: telling.scope,
       actor,
       acting: step.highlighted,
       arrows: step.arrows,
@@ -291,13 +300,13 @@ class ChapterList {
   }
 
   /** Undefined unless the steps prove that the stage went as usual. */
-  private usualSentence(step: NumberedStep, { wave, isFlash }: Hop): Sentence | undefined {
+  private usualTelling(step: NumberedStep, { wave, isFlash }: Hop): Telling | undefined {
     const kind = kindOf(step);
     if (wave?.state === 'ready' && kind === 'kubelet' && this.hasNewPods)
-      return wave.replaces ? texts.replaced() : texts.started();
+      return { sentence: wave.replaces ? texts.replaced() : texts.started(), scope: 'ongoing' };
     if (step.kind !== 'trip' || wave !== undefined || isFlash === true) return undefined;
 
-    return kind === 'etcd' ? texts.etcd() : texts.request();
+    return { sentence: kind === 'etcd' ? texts.etcd() : texts.request(), scope: 'usual' };
   }
 
   private addSettings(step: NumberedStep): void {

@@ -11,6 +11,8 @@ export interface Subject {
   readonly written: readonly Ref[];
   readonly chapters: readonly Chapter[];
   readonly hasFault: boolean;
+  /** Whether they have left a Service with the pods of several workloads, where it had fewer. */
+  readonly hasSharedService: boolean;
 }
 
 /** Only Apps draws these. */
@@ -23,11 +25,14 @@ const appsKinds = [
   'HorizontalPodAutoscaler',
 ];
 
-export function suitsApps({ requests, written, chapters, hasFault }: Subject): boolean {
+export function suitsApps(subject: Subject): boolean {
+  const { requests, written, chapters, hasFault, hasSharedService } = subject;
   // Only the map has machines that fail or are added.
   if (hasFault || chapters.some(({ kind }) => kind === 'node-autoscaler')) return false;
 
+  // The map repeats a Service in each row.
   return (
+    hasSharedService ||
     requests.some(({ routing, policies }) => routing !== undefined || policies.length > 0) ||
     written.some((ref) => appsKinds.includes(parseRef(ref).kind)) ||
     chapters.some(({ kind }) => kind === 'pod-autoscaler')

@@ -28,6 +28,7 @@ import type { Chapter } from '#scene/story/chapters.ts';
 import type { ElementId } from '#scene/story/story.ts';
 import type { MapDetails } from '#scene/map/details.ts';
 import { nameToShow, oneBoxName } from '#scripted/parts.ts';
+import { findSharedServices } from '#scripted/remarks.ts';
 import { isAuthorsTaint } from '#scripted/taints.ts';
 import { factsOfRecords } from '#scene/facts/facts.ts';
 import type { Setting } from '#scene/settings/setting.ts';
@@ -181,6 +182,9 @@ function findVaried(states: States, valueOf: (pod: PodRecord) => unknown): reado
   const podsOf = (id: string) => all.flatMap((each) => (each.id === id ? each.pods : []));
   return all.map(({ id }) => id).filter((id) => new Set(podsOf(id).map(valueOf)).size > 1);
 }
+
+const countShares = (records: readonly SceneRecord[]): number =>
+  findSharedServices(records, workloadsIn(records)).flatMap(({ shares }) => shares).length;
 
 /** What a draft's stops are about. */
 interface Shown extends Subject {
@@ -378,6 +382,7 @@ export async function outlineRun(watching: Watching, from?: number): Promise<Out
     layer: (requests.flat().length === 0 && written?.layer) || 'status',
     requests: requests.flatMap((each = []) => each),
     hasFault: entries.slice(start).some(({ index }) => outcomes[index]?.effect === 'fault'),
+    hasSharedService: countShares(records) > countShares(earlier[0] ?? []),
     written: stories.flatMap((story) => story?.subjects ?? []),
   };
 

@@ -24,7 +24,10 @@ const clusterSchema = v.object({
   savedAt: v.pipe(amount, v.maxValue(8.64e15)),
   drafts: texts,
   captions: v.optional(
-    v.record(v.string(), v.object({ caption: v.optional(v.string()), isCut: v.boolean() })),
+    v.record(
+      v.string(),
+      v.object({ caption: v.optional(v.string()), isCut: v.optional(v.boolean()) }),
+    ),
   ),
   future: v.optional(v.object(placeFields)),
   attempt: v.optional(
