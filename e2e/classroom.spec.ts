@@ -109,7 +109,7 @@ test('an update that is accepted in another tab loses no typed text @long', asyn
     await other.page.goto(url);
     // If the old service worker gets a request just as the update is accepted, Chromium keeps it until
     // it goes idle. With a debugger attached, as here, it never does.
-    await other.up(['m-k8s']);
+    await expect(other.page.locator('[data-run="live"]')).toBeAttached();
     await other.page.waitForLoadState('networkidle');
 
     appendFileSync(join(copy, 'sw.js'), '\n// a newer build');
