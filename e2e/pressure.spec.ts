@@ -8,7 +8,9 @@ test('the menu exhausts memory and disk, and the page says why pods were evicted
   const item = (name: string) => page.getByRole('menuitem', { name }).first();
   // A state that doesn't fit beside the machine's name moves to its badge.
   const stateOf = (name: string) =>
-    page.locator(`[data-machine="${name}"], [data-badge="${name}"]`).filter({ hasText: 'low ' });
+    page
+      .locator(`[data-machine="${name}"], [data-badge="${name}"]`)
+      .filter({ hasText: 'pressure' });
   await terrarium.open();
   await terrarium.speed(10);
 
