@@ -148,6 +148,23 @@ test('a lesson ends with its task, and a review has that before a missed predict
   await expect(page.locator('[data-due]')).toHaveCount(0);
 });
 
+test("Back to my cluster also closes a finished lesson's card", async ({ page, terrarium }) => {
+  await terrarium.open();
+  await terrarium.up();
+  await terrarium.type('kubectl run mine --image=nginx');
+  await expect(page.locator('[data-pod="default/mine"]')).toBeVisible();
+
+  await terrarium.open('?lesson=first-pod&step=5');
+  await page.locator('[data-step="now-you"]').waitFor();
+  await page.locator('[data-show-me]').click();
+  await page.locator('[data-next]:enabled').click();
+  await page.locator('[data-offered-task]').waitFor();
+
+  await page.locator('[data-back-to-cluster]').click();
+  await expect(page.locator('[data-pod="default/mine"]')).toBeVisible();
+  await expect(page.locator('[data-choice="worker"]')).toBeVisible();
+});
+
 test('a question leads to its step, whose folded manifest is selected whole', async ({
   page,
   terrarium,

@@ -144,8 +144,16 @@ function OwnCluster() {
   const isAway = useSaved(returnLabelKey) === 'top.back';
   // A lesson's card has its own way out.
   const isTaking = useLesson(({ phase }) => phase === 'preparing' || phase === 'running');
+
+  const leave = async () => {
+    // A finished lesson's card is about the lesson's cluster.
+    if (page.lesson.state.phase !== 'list')
+      (await import('../panels/lesson/lesson-store.ts')).leaveLesson(page);
+    goBack(page);
+  };
+
   return isAway && !isTaking ? (
-    <Button kind="quiet" onClick={() => goBack(page)}>
+    <Button kind="quiet" onClick={() => page.errors.catch(leave())} data-back-to-cluster>
       {say(pageLabels['top.back']())}
     </Button>
   ) : null;
