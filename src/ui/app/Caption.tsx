@@ -26,6 +26,7 @@ import { ChapterNumber } from '../design/ChapterNumber.tsx';
 import { podVerdict } from '#scene/facts/verdicts.ts';
 import { beatTitle } from '#scene/story/beats.ts';
 import { subjectOfCaption } from './caption-subject.ts';
+import { chapterOfStep } from './open-chapter.ts';
 import { ChapterSentence } from './ChapterSentence.tsx';
 
 const texts = defineTexts('caption', {
@@ -111,23 +112,22 @@ function StepSentence() {
   return step && <CaptionSentence text={say(step.sentence)} />;
 }
 
-/** Activity has the open step's sentence, so the title only names its chapter. */
+/** Activity has the open step's sentence, so the title only names its chapter, or else its beat. */
 function OpenChapter() {
   const say = useSay();
   const story = useStory(({ openStory }) => (openStory?.isAtEnd ? undefined : openStory?.story));
-  const chapter = useActivity(({ entries }) =>
-    entries
-      .find(({ root }) => root === story?.root)
-      ?.chapters?.findLast(({ step }) => step <= (story?.steps.length ?? 0)),
+  const chapters = useActivity(
+    ({ entries }) => entries.find(({ root }) => root === story?.root)?.chapters,
   );
+  const step = story?.steps.at(-1);
+  if (story === undefined || step === undefined) return null;
 
+  const chapter = chapterOfStep(chapters ?? [], step, story.steps.length);
   return (
-    chapter && (
-      <div className={css.title}>
-        <ChapterNumber chapter={chapter} />
-        <p>{say(beatTitle(chapter.beat))}</p>
-      </div>
-    )
+    <div className={css.title}>
+      {chapter && <ChapterNumber chapter={chapter} />}
+      <p>{say(beatTitle((chapter ?? step).beat))}</p>
+    </div>
   );
 }
 
@@ -245,6 +245,7 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
   const sentence = recovery?.sentence ?? result ?? latest?.sentence;
   const subject = subjectOfCaption({
     isPlayingChapter: isReplay && (motion?.hop ?? latest) !== undefined,
+    isBetweenHops: motion?.hop === undefined,
     keepsChapter,
     hasActivity: can.showActivity,
     isInLesson,

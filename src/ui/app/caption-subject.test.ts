@@ -4,6 +4,7 @@ import { subjectOfCaption, type Situation } from './caption-subject.ts';
 
 const afterChange: Situation = {
   isPlayingChapter: false,
+  isBetweenHops: false,
   keepsChapter: false,
   hasActivity: true,
   isInLesson: false,
@@ -28,6 +29,11 @@ it.each<[string, Partial<Situation>, string | undefined]>([
   ['a new step of a lesson', { ...lesson, hasResult: false }, undefined],
   ["a lesson's question", { ...lesson, isToldByCard: true, hasCountdown: true }, undefined],
   ['slow motion in a lesson', { ...lesson, isToldByCard: true, isPlayingChapter: true }, 'chapter'],
+  [
+    "the end of that, below the lesson's result",
+    { ...lesson, isToldByCard: true, isPlayingChapter: true, isBetweenHops: true },
+    undefined,
+  ],
 ])('%s', (_, situation, subject) => {
   expect(subjectOfCaption({ ...afterChange, ...situation })).toBe(subject);
 });

@@ -3,6 +3,8 @@
 export interface Situation {
   /** Slow motion is playing a chapter. */
   readonly isPlayingChapter: boolean;
+  /** No hop lights its actor, so a lesson's own highlight is what is lit. */
+  readonly isBetweenHops: boolean;
   /** The latest chapter goes on after its hops. */
   readonly keepsChapter: boolean;
   readonly hasActivity: boolean;
@@ -21,6 +23,7 @@ type Subject = 'chapter' | 'countdown' | 'result' | 'hint';
 
 export function subjectOfCaption(situation: Situation): Subject | undefined {
   const { hasActivity, isInLesson, hasCountdown, isAtRest } = situation;
+  if (situation.isToldByCard && situation.isBetweenHops) return undefined;
   if (situation.isPlayingChapter) return 'chapter';
   if (situation.isToldByCard) return undefined;
 

@@ -1,0 +1,17 @@
+// What the picture's title names in Step through.
+import type { Chapter } from '#scene/story/chapters.ts';
+import { chapterKindOf } from '#scene/story/step-kinds.ts';
+import type { StoryStep } from '#scene/story/story.ts';
+
+/**
+ * The chapter of the step with this 1-based number. Several can begin at one step, and the steps of two can
+ * alternate, so it needn't be the latest. Undefined for a step that is part of none.
+ */
+export function chapterOfStep<T extends Pick<Chapter, 'kind' | 'step'>>(
+  chapters: readonly T[],
+  step: Pick<StoryStep, 'kind' | 'beat'>,
+  number: number,
+): T | undefined {
+  const begun = chapters.filter((each) => each.step <= number);
+  return begun.findLast(({ kind }) => kind === chapterKindOf(step));
+}
