@@ -254,7 +254,13 @@ function Visitors({ y, content }: { readonly y: number; readonly content: MapCon
   const { columns, width, height } = useLayout();
   const machines = useScene((scene) => scene.machines);
   const outcome = useScene(
-    useShallow((scene) => visitorsOutcome(scene.traffic.values(), content.demo)),
+    useShallow(({ traffic }) => {
+      const drawn = [...traffic.values()].filter(
+        ({ id }) => content.visitorIds?.includes(id) ?? true,
+      );
+
+      return visitorsOutcome(drawn, content.demo);
+    }),
   );
   const { percent, isDemo, name: service } = outcome;
   const light = useElementLight('machine:traffic', 'machine:traffic');

@@ -1,6 +1,7 @@
 // Lays out the map for every frame of a recording at one width. All frames get the same height, magnification
 // and labels' width, so that only the cluster moves.
 import type { RecordedFrame, Recording } from '#scripted/script.ts';
+import type { TrafficRecord } from '#scene/history/records.ts';
 import { noFocus, shows } from '#scene/map/focus.ts';
 import { componentElementId, type ElementId } from '#scene/story/story.ts';
 import { sayIn, type Say } from '../../i18n/say.ts';
@@ -11,7 +12,7 @@ import { margin, roomIn, sideOf } from '../map/layout/fit.ts';
 import { clamp, right, type Rect } from '../map/layout/geometry.ts';
 import { layoutMap } from '../map/layout/layout.ts';
 import { isTileOf, type MapLayout } from '../map/layout/plan.ts';
-import { rowsOf, type Row } from '../map/content/rows.ts';
+import { rowsOf } from '../map/content/rows.ts';
 import { strayProcessesOf, strayRowOf } from '../map/content/stray-pods.ts';
 import { failingMachines, hasVisitors } from '../map/content/use-content.ts';
 import { measure } from '../map/layout/wrap.ts';
@@ -53,13 +54,17 @@ function contentOf(
     (row) => wanted?.includes(row.elementId) ?? (!isSystem(row) || shows(focus, 'agents')),
   );
   // Visitors of a namespace that is left out would point at nothing.
-  const targets = [...scene.traffic.values()].map(
-    ({ target }) => /^[a-z][\w-]*\.([\w-]+)/.exec(target)?.[1],
-  );
   const isNamespace = (name?: string) =>
     [...scene.objects.values()].some(({ namespace }) => namespace === name);
-  const isVisited = ({ namespace }: Row) =>
-    targets.some((each) => each === namespace || !isNamespace(each));
+
+  const isDrawn = ({ target }: TrafficRecord) => {
+    const name = /^[a-z][\w-]*\.([\w-]+)/.exec(target)?.[1];
+    return rows.some(({ namespace }) => namespace === name || !isNamespace(name));
+  };
+
+  const visitors = [...scene.traffic.values()].filter(
+    (each) => wanted === undefined || isDrawn(each),
+  );
 
   return {
     machines: [...scene.machines.values()],
@@ -74,7 +79,8 @@ function contentOf(
     outside: [],
     demo: undefined,
     reservesRow: false,
-    hasVisitors: hasVisitors(scene) && (wanted === undefined || rows.some(isVisited)),
+    hasVisitors: hasVisitors(scene) && visitors.length > 0,
+    visitorIds: visitors.map(({ id }) => id),
     countsFailures: true,
     canAddWorker: false,
     say,
@@ -97,7 +103,8 @@ function contentsOf({ frames, language }: Recording): readonly MapContent[] {
     const tables = [machines, podsByNode, objects, waits, nodes, faults];
     const { staging, details, requests, motion } = frame;
     const tray = [motion?.heldPods.join(), motion?.startMs];
-    const inputs = [...tables, ...tray, hasVisitors(scene), staging, details, requests];
+    const visits = [...scene.traffic.values()].map(({ id, target }) => `${id} ${target}`).join();
+    const inputs = [...tables, ...tray, hasVisitors(scene), visits, staging, details, requests];
     if (last === undefined || inputs.some((each, at) => each !== last?.inputs[at]))
       last = { inputs, content: { ...contentOf(scene, frame, sayIn[language]), onPath } };
 

@@ -32,6 +32,8 @@ export interface MapContent {
   /** Whether an empty row is kept for the user's first app. */
   readonly reservesRow: boolean;
   readonly hasVisitors: boolean;
+  /** In a figure, the traffic records of the workloads that it draws. Only they are counted. */
+  readonly visitorIds?: readonly string[];
   /** In a scripted scene, the visitors' records hold one step, whose failures stay on the map. */
   readonly countsFailures?: boolean;
   readonly canAddWorker: boolean;
