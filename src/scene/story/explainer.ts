@@ -167,7 +167,8 @@ export function sentenceAbout(
   { ranking }: Snapshot,
   text: (names: string) => Sentence,
 ): Sentence {
-  const mentions = objects.map((each) => ({
+  const drawn = objects.filter((each) => !ranking.isHidden(each));
+  const mentions = (drawn.length > 0 ? drawn : objects).map((each) => ({
     name: shortPod(each.name ?? ''),
     rank: ranking.rankOf(each),
   }));

@@ -412,6 +412,8 @@ export class Narrator {
 
   private *tellGroup(siblings: Siblings): Iterable<ToldStep> {
     const { id, explainer, group } = siblings;
+    if (this.recording.ranking?.hidesDemo && this.isAside(group)) return;
+
     const context = this.contextOf(siblings.command, lastOf(group));
     const drafts = this.explain(withoutDemo(siblings), context);
     const anchor = anchorOf(siblings, this.contextOf(siblings.command));

@@ -52,7 +52,7 @@ export class Ranking {
   constructor(
     workloads: readonly Installed[] = [],
     visited: readonly Named[] = [],
-    hidesDemo = false,
+    readonly hidesDemo = false,
   ) {
     const shop = workloads.filter(({ namespace }) => namespace === demoNamespace);
     const hasDemoImage = shop.some(({ image }) => image?.startsWith(demoImagePrefix));
@@ -75,6 +75,9 @@ export class Ranking {
   /** Whether it's the demo's, which the map may have folded away for the user's own app. */
   readonly isBackgroundDemo = (object: Named): boolean =>
     this.isDemo(object) && this.demo !== 'alone';
+
+  /** Whether it's the demo's, and the page draws nothing of that. */
+  readonly isHidden = (object: Named): boolean => this.hidesDemo && this.isDemo(object);
 
   readonly rankOf = (object: Named): Rank => {
     const isVisited = this.visited.has(keyOf(object));

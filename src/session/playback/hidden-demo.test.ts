@@ -4,7 +4,7 @@ import { LocalSession } from '../local-session.ts';
 import { openCluster } from '../run/open-cluster.ts';
 import { shopRun } from '../run/opening.ts';
 
-/** The chapters of a lost worker, beside the first screen's example. */
+/** The chapters and the steps of a lost worker, beside the first screen's example. */
 function tellLostWorker(hidesDemo: boolean): string {
   const line = 'kubectl create deployment hello --image=nginx --replicas=3';
   const inputs = [
@@ -18,11 +18,21 @@ function tellLostWorker(hidesDemo: boolean): string {
   local.connection.control({ control: 'start', run, untilMs: 460_000, playing: false, hidesDemo });
   local.settle();
 
-  const { chapters = [] } = local.query({ query: 'input-outcomes' })?.at(-1) ?? {};
-  return chapters.map(({ sentence }) => formatText(sentence.text, sentence.params, 'en')).join(' ');
+  const { root = 0, chapters = [] } = local.query({ query: 'input-outcomes' })?.at(-1) ?? {};
+  const { steps = [] } = local.query({ query: 'story', root }) ?? {};
+  return [
+    ...chapters.map(({ sentence }) => sentence),
+    ...steps.flatMap(({ sentence, about }) => [sentence, about ?? []].flat()),
+  ]
+    .map(({ text, params }) => formatText(text, params, 'en'))
+    .join('\n');
 }
 
 test("a fault's story counts the demo's pods only if they are drawn", () => {
-  expect(tellLostWorker(false)).toContain('The controllers create 3 pods.');
-  expect(tellLostWorker(true)).toContain('The controllers create one hello pod.');
+  const [shown, hidden] = [tellLostWorker(false), tellLostWorker(true)];
+
+  expect(shown).toContain('The controllers create 3 pods.');
+  expect(shown).toMatch(/cart/);
+  expect(hidden).toContain('The controllers create one hello pod.');
+  expect(hidden).not.toMatch(/shop|cart|catalog|web/);
 });

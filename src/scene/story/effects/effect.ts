@@ -18,7 +18,7 @@ import type { Attempt } from './attempts.ts';
 import type { ApiResult } from './api-result.ts';
 import type { OutOfDateReport } from '#wire/security/tls-handshake.ts';
 import type { LoggedFault } from '../../history/fault-log.ts';
-import type { Rank } from '../../view/subject.ts';
+import type { Rank, Ranking } from '../../view/subject.ts';
 
 export type Traced<Type extends TracedEvent['type']> = TracedEvent & { readonly type: Type };
 
@@ -227,6 +227,8 @@ export interface Recording {
   podsChangedMs?: number;
   /** Whether it has stopped a pod in the demo shop's namespace. */
   hasStoppedDemoPod?: true;
+  /** As of the moment at which it began. */
+  readonly ranking?: Ranking;
   /** For a fault or a repair: whether the demo shop is in its story and its cost. That is fixed when it begins. */
   tellsDemo?: boolean;
 }

@@ -124,7 +124,8 @@ function aboutFault(
   const single = now
     .application()
     .workloads.filter(({ pods }) => pods.some(({ object }) => hit.includes(object)))
-    .filter(({ pods }) => !pods.some(({ object }) => isOnWorkingNode(object)));
+    .filter(({ pods }) => !pods.some(({ object }) => isOnWorkingNode(object)))
+    .filter((workload) => !now.ranking.isHidden(workload));
   if (single.length > 0)
     return sentenceAbout(single, now, (workloads) =>
       texts.aboutSingle({ workloads, count: single.length }),
