@@ -95,6 +95,18 @@ describe('waits', () => {
     expect(cluster.pass(10_000).reasons).toEqual([]);
   });
 
+  it('has no second countdown for an evicted pod when another controller manager takes over', () => {
+    const cluster = new Watched('ha').act(
+      shell(`kubectl run web --image=nginx --overrides='{"spec":{"nodeName":"w1-k8s"}}'`),
+      8000,
+    );
+    cluster.act(power('w1-k8s'), 370_000);
+
+    const leader = cluster.holderOf(({ lease }) => lease === 'kube-system/kube-controller-manager');
+    cluster.act(power(leader), 30_000);
+    expect(cluster.records('wait').filter(({ subject }) => subject === 'default/web')).toEqual([]);
+  });
+
   it("keeps a worker's deadline when the same check marks another worker NotReady", () => {
     const cluster = new Watched('ha', 1163).pass(15_000).act(power('w1-k8s'), 8000);
     cluster.act(power('w2-k8s'), 30_000);

@@ -1,4 +1,5 @@
 // Evicts pods from nodes with a NoExecute taint, each when its toleration expires.
+import { isTerminating } from '#api/core/pod-state.ts';
 import type { Node, Pod, Taint } from '#api/generated/core-v1.ts';
 import { setCondition, type Condition } from '#api/meta/conditions.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -69,7 +70,10 @@ export function startTaintEvictionController(context: ControllerContext): void {
 
     const sinceMs = context.nowMs();
     scheduled.set(key, host.tasks.spawn(`evict ${key}`, evictLater(key, stayMs)));
-    startWait(host, { reason: 'toleration', subject: key, sinceMs, untilMs: sinceMs + stayMs });
+
+    // A new leader also plans to evict the pods that are already being deleted, which changes nothing.
+    if (!isTerminating(pod))
+      startWait(host, { reason: 'toleration', subject: key, sinceMs, untilMs: sinceMs + stayMs });
   }
 
   /** Returns whether an eviction was still pending. */
