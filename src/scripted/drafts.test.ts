@@ -704,6 +704,22 @@ test("a workload that has the name of one of the demo's is the one that is drawn
   expect(rows).toEqual(['object:Deployment/default/web']);
 });
 
+test("visitors that follow a fault are in its draft, and the demo's aren't counted with them", async () => {
+  const { outline, recording } = await draftOf(
+    [
+      typed(
+        'kubectl create deploy api --image=nginx --replicas=3; kubectl expose deploy api --port=80',
+      ),
+      off('w2-k8s'),
+      { do: 'traffic', name: 'own', target: 'api.default', ratePerSecond: 10 },
+    ],
+    5,
+  );
+
+  expect(outline.first.command.do).toBe('power');
+  expect(planMap(recording, 680).shots.at(-1)?.content.visitorIds).toEqual(['traffic:own']);
+});
+
 test('a workload without pods is not counted', async () => {
   const commands = [
     'create deploy canary --image=nginx --replicas=0',

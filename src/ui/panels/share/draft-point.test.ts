@@ -9,6 +9,8 @@ test.each([
   ['change change repair', 1, -1],
   ['change fault fault repair', 1, -1],
   ['fault repair fault', 2, -1],
+  ['change fault visitors', 1, -1],
+  ['fault repair visitors', 2, -1],
   ['repair repair', 0, -1],
   ['request request', 0, -1],
   ['request request change', 2, -1],
