@@ -92,7 +92,12 @@ function showStop(projector: Projector, index: number): void {
   projector.goToStop(Math.min(before.length, projector.stops.length - 1), true);
 }
 
-export function PostTab({ shared }: { readonly shared: Shared }) {
+interface PostTabProps {
+  readonly shared: Shared;
+  readonly onExporting: (isExporting: boolean) => void;
+}
+
+export function PostTab({ shared, onExporting }: PostTabProps) {
   const page = usePage();
   const editor = page.part(FigureEditor);
   const state = useStoreState(editor, (all) => all);
@@ -106,6 +111,12 @@ export function PostTab({ shared }: { readonly shared: Shared }) {
   const [isScriptOpen, setIsScriptOpen] = useState(false);
   const [form, setForm] = useState<Form>();
   const job = useExport();
+  const isExporting = job.progress !== undefined;
+  useEffect(() => {
+    onExporting(isExporting);
+    return () => onExporting(false);
+  }, [isExporting, onExporting]);
+
   const still = useNumberedStill(
     form === 'png' || form === 'svg' ? figure?.recording : undefined,
     width,

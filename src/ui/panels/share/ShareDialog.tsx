@@ -36,8 +36,11 @@ export function ShareDialog() {
     page.run.state.phase === 'crashed' ||
     shared?.problem !== undefined;
 
+  // Leaving the tab would cancel the export without a word.
+  const [isExporting, setIsExporting] = useState(false);
+
   const bodies = shared && {
-    post: <PostTab shared={shared} />,
+    post: <PostTab shared={shared} onExporting={setIsExporting} />,
     live: <LiveTab {...shared} />,
     link: <LinkTab {...shared} />,
     picture: <ImageTab run={shared.run} />,
@@ -57,7 +60,12 @@ export function ShareDialog() {
       >
         <Tabs.List className={css.switch}>
           {tabs.map((name) => (
-            <Tabs.Trigger key={name} value={name} data-share-tab={name}>
+            <Tabs.Trigger
+              key={name}
+              value={name}
+              disabled={isExporting && name !== 'post'}
+              data-share-tab={name}
+            >
               {say(panelsLabels[`share.${name}`]())}
             </Tabs.Trigger>
           ))}
