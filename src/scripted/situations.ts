@@ -1,4 +1,5 @@
 // Names the state that a frame shows, compared with the start of its step, so that a script can caption it.
+import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import type { PodRecord, SceneRecord } from '#scene/history/records.ts';
 import { rowId, rowOf } from '#scene/map/focus.ts';
 import { isOwn } from '#scene/view/application.ts';
@@ -48,8 +49,10 @@ export interface Workload {
   readonly pods: readonly PodRecord[];
 }
 
-/** The user's workloads, oldest first. */
-export function workloadsIn(records: Records): readonly Workload[] {
+/** The user's workloads, oldest first. Each frame asks several times. */
+export const workloadsIn = memoizeByIdentity(findWorkloads);
+
+function findWorkloads(records: Records): readonly Workload[] {
   const stored = records
     .filter((each) => each.table === 'pod' || each.table === 'object')
     .filter(isOwn);

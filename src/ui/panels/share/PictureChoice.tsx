@@ -1,5 +1,5 @@
 // Chooses a figure's picture by looking: Machines and Apps are small previews of its last frame.
-import { useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { ChartGantt } from 'lucide-react';
 import { defineTexts } from '#actions/text.ts';
 import { previewOf } from '#scripted/preview.ts';
@@ -22,6 +22,8 @@ type View = Script['view'];
 const drawnWidth = 480;
 const room = { width: 116, height: 64 };
 
+const previewDelayMs = 150;
+
 interface ChoiceProps {
   readonly view: View;
   readonly footage: Footage | undefined;
@@ -31,8 +33,12 @@ interface ChoiceProps {
 }
 
 export function PictureChoice({ view, footage, showOf, onChange }: ChoiceProps) {
-  // The figure itself is drawn first.
-  const shown = useDeferredValue(footage, undefined);
+  // The figure itself is painted first.
+  const [shown, setShown] = useState<Footage>();
+  useEffect(() => {
+    const timer = setTimeout(() => setShown(footage), previewDelayMs);
+    return () => clearTimeout(timer);
+  }, [footage]);
 
   return (
     <div role="radiogroup" aria-label={say(texts.picture())} className={css.choice}>

@@ -7,7 +7,7 @@ import { parseScript } from '#scripted/parse-script.ts';
 import type { Footage, Recording, Script, Stop } from '#scripted/script.ts';
 import { applyCaptions, footageKey, nameOfStop } from '#scripted/stops.ts';
 import { fail, mistakes, ScriptError, type Mistake } from '#scripted/texts.ts';
-import { recordInWorker } from '../../pictures/scripted/record-in-worker.ts';
+import { prepareRecorder, recordInWorker } from '../../pictures/scripted/record-in-worker.ts';
 import type { Page } from '../../store/page.ts';
 import { Store } from '../../store/store.ts';
 import { loadExample, outlinePage } from './draft-scene.ts';
@@ -90,6 +90,7 @@ export class FigureEditor extends Store<EditorState> {
     if (from !== undefined) this.choices.from = from;
 
     this.start('replacing', async (signal) => {
+      const record = prepareRecorder(signal);
       const found = await outlinePage(this.page, this.shared as Shared, from);
       if (signal.aborted) return;
 
@@ -102,9 +103,7 @@ export class FigureEditor extends Store<EditorState> {
       const outline = { ...found, attributes: { ...found.attributes, ...attributes, ...look } };
       this.setState({ source: 'draft', markup: markupOf(outline.attributes, outline.steps) });
 
-      const { markup, footage, script } = await recordDraft(outline, (each) =>
-        recordInWorker(each, signal),
-      );
+      const { markup, footage, script } = await recordDraft(outline, record);
       this.setState({ markup: this.captions.write(markup, footage, script) });
       this.show(footage);
     });

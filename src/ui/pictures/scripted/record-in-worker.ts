@@ -9,9 +9,17 @@ import { createWorker } from '../../store/connection/worker-port.ts';
 /** The limits on simulated time don't stop a script that keeps the cluster very busy. */
 const maxRealMs = 180_000;
 
+async function sendScript(worker: Worker, coming: Script | Promise<Script>): Promise<void> {
+  const script = await coming;
+  await loadTexts(script.language, 'all');
+
+  const catalog = catalogOf(script.language) ?? {};
+  worker.postMessage({ kind: 'record', script, catalog } satisfies RecordRequest);
+}
+
 /** Rejects with a `ScriptError`. Once `signal` aborts, it never settles. */
 export function recordInWorker(
-  script: Script,
+  coming: Script | Promise<Script>,
   signal: AbortSignal,
   onFirstFrame?: (footage: Footage) => void,
 ): Promise<Footage> {
@@ -38,12 +46,22 @@ export function recordInWorker(
       if (data.kind === 'mistake') reject(new ScriptError(data.mistake));
       if (data.kind === 'crashed') stop(data.message);
     });
-    loadTexts(script.language, 'all').then(
-      () => {
-        const catalog = catalogOf(script.language) ?? {};
-        worker.postMessage({ kind: 'record', script, catalog } satisfies RecordRequest);
-      },
-      (error: unknown) => stop(String(error)),
-    );
+    sendScript(worker, coming).catch((error: unknown) => stop(String(error)));
   }).finally(end);
+}
+
+/** Returns a function like `recordInWorker`, whose first worker loads while its script is still being written. */
+export function prepareRecorder(signal: AbortSignal): (script: Script) => Promise<Footage> {
+  let hand: ((script: Script) => void) | undefined;
+  const first = recordInWorker(new Promise((resolve) => (hand = resolve)), signal);
+  // Whoever hands it a script gets the error.
+  first.catch(() => undefined);
+
+  return (script) => {
+    if (hand === undefined) return recordInWorker(script, signal);
+
+    hand(script);
+    hand = undefined;
+    return first;
+  };
 }
