@@ -102,6 +102,20 @@ it("a thaw doesn't get the probes that fail after its container has passed one",
   expect(owners).not.toContain(66);
 });
 
+it('a change that breaks a pod just after its start gets the probes that fail', () => {
+  const probe = '"readinessProbe":{"httpGet":{"path":"/index.html","port":80},"periodSeconds":2}';
+  const spec = `{"spec":{"containers":[{"name":"p","image":"nginx",${probe}}]}}`;
+  const { lastStory } = play(
+    [
+      `50s kubectl run p --image=nginx --overrides='${spec}'; kubectl expose pod p --port=80`,
+      '57s kubectl exec p -- rm /usr/share/nginx/html/index.html',
+    ],
+    15,
+  );
+
+  expect(lastStory().text).toMatch(/fails its readiness probe.*out of Service p/);
+});
+
 it('expired credentials belong to the wrong clock, and not to a later fault on that machine', () => {
   const { ownersOf } = play(
     ['60s {do: skew, machine: m-k8s, ms: 31622400000}', '65s {do: fsync, machine: m-k8s, ms: 500}'],

@@ -8,7 +8,7 @@
 //
 // Invariants: a change first used after a failure began is never its cause, so an attempted fix
 // isn't blamed. Only a failed call passes its blame on to whoever owns that call now.
-// Failures count as one until the pod has been Ready for `recoveryMs` without any.
+// Failures count as one until the pod has been Ready for `recoveryMs` without any. Its start isn't one.
 import { isReady } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { longestRequestMs } from '../../history/request-counts.ts';
@@ -38,7 +38,8 @@ interface PodState {
   startedMs: number;
   /** Since when it has been Ready, or Infinity. */
   readyMs: number;
-  failure?: Failure;
+  hasBeenReady?: true;
+  failure?: Failure | undefined;
 }
 
 /** A pod has recovered once it has been Ready for this long without a failure. */
@@ -123,6 +124,12 @@ export class PodChanges {
   notePod(pod: Pod, atMs: number): void {
     const state = this.stateOf(pod);
     state.readyMs = isReady(pod) ? Math.min(state.readyMs, atMs) : Infinity;
+    if (!isReady(pod) || state.hasBeenReady) return;
+
+    // Every pod is unready at first. Unless it has crashed or a change has held it up, it was only starting.
+    const hasCrashed = pod.status?.containerStatuses?.some(({ restartCount }) => restartCount > 0);
+    if (!hasCrashed && state.failure?.cause === undefined) state.failure = undefined;
+    state.hasBeenReady = true;
   }
 
   /** `path` is on the machine, so two containers that share a volume see the same change. */
