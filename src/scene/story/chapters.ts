@@ -140,23 +140,31 @@ class ChapterList {
     const isPlayed = (isWanted && !hop.isOptional) || this.leadsToVictory(hop);
     const told = { ...hop, chapters, chapter, durationMs: isPlayed ? hop.durationMs : 0 };
 
-    return [lead ? this.underBirth(told, lead) : told];
+    return [lead ? this.withTitle(told, lead) : told];
   }
 
-  /** A birth's chapter names its pods, so a hop about others gets its own sentence as the title. */
-  private underBirth(hop: ToldHop, step: NumberedStep): ToldHop {
+  /** A hop gets its own sentence as the title, unless its chapter's sentence is about the same thing. */
+  private withTitle(hop: ToldHop, step: NumberedStep): ToldHop {
     const { chapter, wave } = hop;
-    const isOfBirth = [...this.birthChapters.values()].some(
-      ({ number }) => number === chapter?.number,
-    );
-    if (chapter === undefined || !isOfBirth) return hop;
+    if (chapter === undefined) return hop;
 
+    const own = { ...hop, chapter: { ...chapter, sentence: step.sentence, actor: actorOf(step) } };
+    const isOfBirth = [...this.birthChapters.values()].some(
+      ({ number }) => number === chapter.number,
+    );
+    if (!isOfBirth) return this.isOvertaken(chapter) ? own : hop;
+
+    // A birth's chapter names its pods.
     const pods = podsOf(step);
-    if (pods.length === 0 || pods.some((pod) => !chapter.acting.includes(pod)))
-      return { ...hop, chapter: { ...chapter, sentence: step.sentence, actor: actorOf(step) } };
+    if (pods.length === 0 || pods.some((pod) => !chapter.acting.includes(pod))) return own;
 
     // A first creation's steps follow one pod, but its chapter speaks of them all.
     return wave ? hop : { ...hop, acting: [...hop.acting, ...chapter.acting] };
+  }
+
+  /** Whether it tells of one event, such as a container's exit, and a later chapter has moved on from that. */
+  private isOvertaken({ number, scope }: Chapter): boolean {
+    return number < this.chapters.length && number !== this.rollout && scope !== 'ongoing';
   }
 
   /** Each beat opens a chapter once, and a later wave returns to it. */

@@ -157,6 +157,15 @@ describe('chapters', () => {
     expect(titles).toEqual([1, 2]);
   });
 
+  it("doesn't repeat a container's exit above the pod that is Ready again", () => {
+    const crash = burst([step('kubelet', 1), step('node', 5)]);
+    const ready = burst([step('ready', 2000)], 2000);
+    const waves = ready.waves.map((wave) => ({ ...wave, state: 'ready' as const }));
+    const last = inChapters(hopsOf([crash, { ...ready, waves }], 'changes')).at(-1);
+
+    expect(last?.chapter).toMatchObject({ number: 1, sentence: verbatim('wave') });
+  });
+
   it('tells the winner of an election that takes two rounds', () => {
     const vote = (kind: StepKind, atMs: number) =>
       burst([step('election', atMs, { kind, sentence: verbatim(kind) })]);
