@@ -720,6 +720,22 @@ test("visitors that follow a fault are in its draft, and the demo's aren't count
   expect(planMap(recording, 680).shots.at(-1)?.content.visitorIds).toEqual(['traffic:own']);
 });
 
+test("an earlier input's chapter comes before what it has made possible", async () => {
+  const base = shopRun();
+  const inputs = [
+    { atMs: 61_000, command: apply },
+    { atMs: 75_000, command: off('m1-k8s') },
+    { atMs: 81_000, command: typed('kubectl scale deploy hello --replicas=4') },
+  ];
+  const { recording } = await draftRun({ ...base, inputs: [...base.inputs, ...inputs] }, 105_000);
+
+  expect(recording.stops.map(({ caption }) => caption).join('\n')).toMatch(
+    /scheduler on m\d acquires.*scheduler assigns/s,
+  );
+  expect(falseCaptions(recording)).toEqual([]);
+  expect(unlitChapters(recording)).toEqual([]);
+});
+
 test('a workload without pods is not counted', async () => {
   const commands = [
     'create deploy canary --image=nginx --replicas=0',

@@ -3,6 +3,7 @@
 import type { Command } from '#actions/command.ts';
 import type { Sentence } from '#actions/text.ts';
 import type { SceneRecord } from '#scene/history/records.ts';
+import type { Chapter } from '#scene/story/chapters.ts';
 import { podElementId } from '#scene/story/story.ts';
 import type { Motion } from '#session/protocol.ts';
 import {
@@ -30,6 +31,19 @@ import { findPodState, findSituation, type Situation } from './situations.ts';
 import { repeatsOf } from './stops.ts';
 import { sameData } from '#scene/history/diff.ts';
 import { describeTolerations } from './taints.ts';
+
+/**
+ * The map waits just before a hop, so it can pass an earlier moment of another story only afterward. A
+ * chapter therefore begins no later than any that happened after it.
+ */
+function inOrderOfEvents<T extends { from: number; chapter: Chapter }>(starts: readonly T[]): T[] {
+  return starts
+    .toSorted((a, b) => a.chapter.atMs - b.chapter.atMs)
+    .map((start, at, all) => ({
+      ...start,
+      from: Math.min(...all.slice(at).map(({ from }) => from)),
+    }));
+}
 
 /** The stop at which the controllers create pods for the second time, as for a Job. A rollout has its own sentence for that. */
 function findSecondWave(
@@ -152,10 +166,11 @@ export class StepSegments {
       .sort((a, b) => a.from - b.from);
 
     // Two stories can tell the same event.
-    const told = found.filter(
+    const distinct = found.filter(
       ({ chapter }, at) =>
         !found.slice(0, at).some((each) => sameData(each.chapter.sentence, chapter.sentence)),
     );
+    const told = inOrderOfEvents(distinct);
 
     const starts: readonly Start[] = told.map((start, at) => {
       const { kind } = start.chapter;
