@@ -143,6 +143,9 @@ test('a Korean scene of Apps is exported in Korean from the English page, with o
   expect(embedded).toEqual(original.map((ems) => expect.closeTo(ems, 2)));
 });
 
+/** In pieces, so that a failure shows which shape differs. */
+const piecesOf = (svg: string) => svg.split(/(?=[<@])/);
+
 test('a figure is saved as the moving map, and the same every time @long', async ({
   terrarium,
 }) => {
@@ -154,10 +157,23 @@ test('a figure is saved as the moving map, and the same every time @long', async
   const second = String(await saveFigure(terrarium, 'animated'));
   expect(first).toMatch(/\{transform:translate.*>m1-k8s</);
   expect(gzipSync(first).length).toBeLessThan(150_000);
-
-  // In pieces, so that a failure shows which shape differs.
-  const piecesOf = (svg: string) => svg.split(/(?=[<@])/);
   expect(piecesOf(second)).toEqual(piecesOf(first));
+});
+
+test("a pod's flight from the tray is saved the same every time @long", async ({ terrarium }) => {
+  test.slow();
+  await terrarium.open('?preset=default');
+  await terrarium.up();
+  await terrarium.type('kubectl create deployment web --image=nginx');
+  await expect(terrarium.pods('ready', 'default/web')).toHaveCount(1, { timeout: 60_000 });
+  await terrarium.share();
+
+  const first = String(await saveFigure(terrarium, 'animated'));
+  expect(first).toContain('No node yet');
+
+  // A paint that comes between two frames must make no difference, and each export has others.
+  for (let again = 0; again < 3; again++)
+    expect(piecesOf(String(await saveFigure(terrarium, 'animated')))).toEqual(piecesOf(first));
 });
 
 async function saveAndReopen(

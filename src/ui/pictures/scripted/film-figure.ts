@@ -2,10 +2,17 @@
 // depend on how fast the machine is.
 import { flushSync } from 'react-dom';
 import { frameMs } from '#scripted/script.ts';
+import { flightId } from '../fly-pods.ts';
 import type { Film, Frame } from '../image/film.ts';
 import { nextTask } from '../image/next-task.ts';
 import { hexColor, traceShapes } from '../image/trace.ts';
 import type { Projector } from './projector.ts';
+
+/** The browser reports the end of a flight only at its next paint, so the tray would stay for as long as that takes. */
+function finish(animation: Animation): void {
+  animation.finish();
+  if (animation.id === flightId) flushSync(() => animation.dispatchEvent(new Event('finish')));
+}
 
 /** Holds the browser's animations in `root` at the film's time. */
 class AnimationClock {
@@ -21,7 +28,7 @@ class AnimationClock {
       this.startsMs.set(animation, startMs);
 
       if (nowMs - startMs >= Number(animation.effect?.getComputedTiming().endTime))
-        animation.finish();
+        finish(animation);
       else {
         animation.pause();
         animation.currentTime = nowMs - startMs;
@@ -39,7 +46,7 @@ function finishAnimations(root: Element): void {
     if (animation.effect?.getComputedTiming().endTime === Infinity) {
       animation.currentTime = 0;
       animation.play();
-    } else animation.finish();
+    } else finish(animation);
   }
 }
 

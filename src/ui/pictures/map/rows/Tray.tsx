@@ -134,7 +134,8 @@ function Flight({ from, scrollY, delayMs, onLanding }: FlightProps) {
     });
     slot.current?.animate({ visibility: ['visible', 'visible'] }, timing);
 
-    flight?.addEventListener('finish', () => onLanding?.());
+    // An export reports the landing itself, before the browser does.
+    flight?.addEventListener('finish', () => onLanding?.(), { once: true });
     return () => flight?.cancel();
   });
   useLayoutEffect(() => takeOff(), []);
