@@ -84,7 +84,10 @@ test('no address, link, story, lesson or second tab takes work away, and Cluster
     await expect(page.locator('[data-run="live"]')).toBeAttached();
   }
 
+  // A lesson that is left open is what the next visit returns to.
+  await expect(page.locator('[data-lesson-phase="running"]')).toBeVisible();
   await page.locator('[data-lessons]').click();
+  await expect(page.locator('[data-learn]')).toBeVisible();
   await terrarium.open('?lang=ko');
   await expectWork(new Terrarium(page, 'desktop-ko'), 'mine');
   await terrarium.open('?lang=en&utm_source=chat');
