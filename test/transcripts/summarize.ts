@@ -88,9 +88,7 @@ function objectLines(item: Item): string[] {
 }
 
 const mask = (text: string): string =>
-  maskChance(text.replace(/-\d{8}\b/g, '-HASH'))
-    .replace(/\ba-[bcdf4-9]{6,10}\b/g, 'a-HASH')
-    .replace(/resourceVersion=\d+ /g, '');
+  maskChance(text.replace(/-\d{8}\b/g, '-HASH')).replace(/resourceVersion=\d+ /g, '');
 
 function summarizeList(items: readonly Item[]): string {
   // A template's label `v` stands for its hash, so that revisions can be told apart.

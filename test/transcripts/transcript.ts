@@ -88,6 +88,12 @@ export function readTranscript(path: string): Step[] {
   return steps;
 }
 
+/**
+ * A pod template's hash, or the minute in the name of a CronJob's Job. The hash has a character
+ * for each digit of a 32-bit number, so one in 400 is shorter than eight.
+ */
+const hash = '(?:[bcdf4-9]{6,10}|[bcdf0-9]{8,10})';
+
 /** Masks anything that varies between two runs of the same commands on identical clusters. */
 export function maskChance(text: string): string {
   return text
@@ -100,9 +106,9 @@ export function maskChance(text: string): string {
     .replace(/\b\d{4}-\d\d-\d\d \d\d:\d\d:\d\d [+-]\d{4} UTC\b/g, 'TIME')
     .replace(/\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun), \d\d \w{3} \d{4} \d\d:\d\d:\d\d [+-]\d{4}/g, 'TIME')
     .replace(/\b\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}(?=[:/\s,"\])]|$)/gm, 'IP')
-    .replace(/-[bcdf0-9]{8,10}-[bcdfghjklmnpqrstvwxz2456789]{5}\b/g, '-HASH-RAND')
-    .replace(/\b(pod-template-hash[=:] ?"?)[bcdf0-9]{8,10}\b/g, '$1HASH')
-    .replace(/(\b[a-z][a-z0-9-]*)-(?=[bcdf0-9]*\d)[bcdf0-9]{8,10}\b/g, '$1-HASH')
+    .replace(new RegExp(`-${hash}-[bcdfghjklmnpqrstvwxz2456789]{5}\\b`, 'g'), '-HASH-RAND')
+    .replace(new RegExp(`\\b(pod-template-hash[=:] ?"?)${hash}\\b`, 'g'), '$1HASH')
+    .replace(new RegExp(`(\\b[a-z][a-z0-9-]*)-${hash}\\b`, 'g'), '$1-HASH')
     .replace(/-[bcdfghjklmnpqrstvwxz2456789]{5}\b/g, '-RAND')
     .replace(/(\(x\d+ over )[^)]*\)/g, '$1AGE)')
     .replace(/<invalid>/g, 'AGE')
