@@ -2,7 +2,7 @@
 import type * as v from 'valibot';
 import type { FaultRule, World } from '#kernel/world.ts';
 import type { Refusal } from './refusal.ts';
-import type { Sentence } from './text.ts';
+import type { Sentence } from '#text/text.ts';
 
 /** The mark that an action leaves on the timeline. */
 export interface Mark {
@@ -81,6 +81,6 @@ export interface ActionKind<Schema extends v.GenericSchema, Other = never> {
   /** The action that ends this fault. */
   undo?(action: v.InferOutput<Schema>): v.InferOutput<Schema> | Other;
   /** Called before `apply`. The timeline shows the mark only if `apply` traces an event. */
-  describe(action: v.InferOutput<Schema>, world: World): Mark;
+  describe(action: v.InferOutput<Schema>, world: World | undefined): Mark;
   menu?(target: MenuTarget): readonly MenuEntry<v.InferOutput<Schema> | Other>[];
 }

@@ -53,7 +53,7 @@ export function undoActions(world: World, actions: readonly Action[]): readonly 
 }
 
 /** Call this before `applyAction`: it may read state that the action destroys. */
-export function describeAction(world: World, action: Action): Mark {
+export function describeAction(world: World | undefined, action: Action): Mark {
   return kindOf(action).describe(action, world);
 }
 

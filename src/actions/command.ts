@@ -67,7 +67,15 @@ export type Command =
       /** Reads or writes this file instead of the open one. The editor stays open. */
       readonly other?: OtherFile;
     }
-  | { readonly do: 'save'; readonly machine: string; readonly files: readonly HomeFile[] }
+  | {
+      readonly do: 'save';
+      readonly machine: string;
+      readonly files: readonly HomeFile[];
+      /** The files came from the user's computer, so a later upload of their folder may remove them. */
+      readonly isUpload?: true;
+      /** The names of files to remove first. */
+      readonly removes?: readonly string[];
+    }
   /** A real webhook's response to the relay's call number `id`. */
   | {
       readonly do: 'webhook-answer';

@@ -1,6 +1,7 @@
 // Detects credentials, both in imported files and in everything that is shared (decision 24). It
 // recognizes common names and formats, but can't find every password.
 import type { Command } from './command.ts';
+import { findCredentialValues, type CredentialValue } from './credential-values.ts';
 import type { Run } from './run.ts';
 
 /** `name` is undefined for text that was typed. */
@@ -18,10 +19,6 @@ export const isPrivateName = (name: string): boolean => privateName.test(name);
 export const isPrivateKey = (text: string): boolean =>
   /^-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(text);
 
-/** `hidden` and `***` are placeholders for a password that was already removed. */
-const credential =
-  /-----BEGIN [A-Z ]*PRIVATE KEY|client-key-data:|\bAKIA[A-Z0-9]{16}|\bgh[pousr]_\w{30}|\beyJ[\w-]{10,999}\.eyJ|:\/\/[^\s:/@]{1,99}:(?!hidden@|\*\*\*@)[^\s/@$]{1,99}@|password["']?(=|: +)["']?(?!hidden\b|\*\*\*)[^\s"'${<]{4}/i;
-
 function textsOf(command: Command): readonly NamedText[] {
   switch (command.do) {
     case 'save':
@@ -31,6 +28,12 @@ function textsOf(command: Command): readonly NamedText[] {
       return [{ text: command.text ?? '' }];
     case 'download':
       return command.text === undefined ? [] : [{ name: command.url, text: command.text }];
+    case 'request-data':
+      return [{ text: command.data.stdin ?? command.data.http?.body ?? command.data.text ?? '' }];
+    case 'restore-files':
+      return command.files.flatMap(({ path, value }) =>
+        typeof value === 'string' ? { name: path, text: value } : [],
+      );
     case 'request':
       return [{ text: `---\n${command.request.body ?? ''}` }];
     case 'run':
@@ -65,22 +68,32 @@ function secretsIn(text: string): readonly string[] {
   return [...created, ...written].flatMap((match) => match?.[1] ?? []);
 }
 
+/** Helm records each release in a Secret of its own, which the user didn't write. */
+export const isHelmRecord = (secret: string): boolean => secret.startsWith('sh.helm.release.v1.');
+
 export interface Credentials {
   /** The names of the Secrets that the texts create. */
   readonly secrets: readonly string[];
-  /** The names of the texts that contain other credentials. */
-  readonly places: readonly (string | undefined)[];
+  /** The files whose names say that they hold credentials. */
+  readonly files: readonly string[];
+  /** `place` is the name of the first text that has the value. */
+  readonly values: readonly (CredentialValue & { readonly place: string | undefined })[];
 }
 
 /** Looks for credentials by common names and formats. */
 export function findCredentials(texts: readonly NamedText[]): Credentials {
-  const places = texts.filter(
-    ({ name = '', text }) => isPrivateName(name) || credential.test(text),
-  );
+  const secrets = texts.flatMap(({ text }) => secretsIn(text));
+  const values = new Map<string, Credentials['values'][number]>();
+  for (const { name: place, text } of texts)
+    for (const found of findCredentialValues(text)) {
+      const key = `${found.name} ${found.value}`;
+      if (!values.has(key)) values.set(key, { ...found, place });
+    }
 
   return {
-    secrets: [...new Set(texts.flatMap(({ text }) => secretsIn(text)))],
-    places: [...new Set(places.map(({ name }) => name))],
+    secrets: [...new Set(secrets)].filter((name) => !isHelmRecord(name)),
+    files: [...new Set(texts.flatMap(({ name = '' }) => (isPrivateName(name) ? name : [])))],
+    values: [...values.values()],
   };
 }
 

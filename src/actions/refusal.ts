@@ -6,8 +6,6 @@ export interface Refusal {
     | 'no-run'
     /** `part` names the field that cannot be recorded. */
     | 'not-recordable'
-    /** The user canceled the replay needed to run a command in the past. */
-    | 'cancelled'
     | 'no-machine'
     | 'no-spare'
     | 'name-taken'

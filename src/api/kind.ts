@@ -1,9 +1,9 @@
 // Declares a kind, adding the behavior that most kinds share: metadata checks, a separate status,
 // generation and columns.
-import { merged } from './meta/merged.ts';
+import { merged } from '#lib/merged.ts';
 import type { Column, FieldError, KindDeclaration } from './contract.ts';
-import { definedFields } from './meta/defined-fields.ts';
-import { sameJson } from './meta/equality.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { NameRule } from './meta/names.ts';
 import { findDefinition } from './meta/structure.ts';
 import type { ApiObject, Json } from './meta/object.ts';

@@ -1,6 +1,6 @@
 // Encodes /openapi/v2 as the protobuf message that v2 clients request (openapi.v2.Document in
 // google/gnostic-models), using that format's field numbers.
-import { encodeUtf8 } from './meta/base64.ts';
+import { encodeUtf8 } from '#lib/base64.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 

@@ -1,7 +1,7 @@
 // Turns the structure of API objects into OpenAPI v2 and v3 schemas.
-import { ascending } from './meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { describe } from './meta/descriptions.ts';
-import { definedFields, nonEmpty, omitEmpty } from './meta/defined-fields.ts';
+import { definedFields, nonEmpty, omitEmpty } from '#lib/defined-fields.ts';
 import { enumOf, unionFacts, factsOf } from './meta/structure-facts.ts';
 import { definitionOf, fullDefinitionName, patchStrategiesOf } from './meta/structure.ts';
 import type { Definition, Field, Shape } from './meta/definition.ts';

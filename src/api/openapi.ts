@@ -1,7 +1,7 @@
 // The OpenAPI documents that the server serves, generated from the structure. Real kubectl needs
 // them for validation, explain and apply.
 import type { CustomKind, KindDeclaration } from './contract.ts';
-import { definedFields, nonEmpty, omitEmpty } from './meta/defined-fields.ts';
+import { definedFields, nonEmpty, omitEmpty } from '#lib/defined-fields.ts';
 import { findDefinition, fullDefinitionName, shortDefinitionName } from './meta/structure.ts';
 import { type Node, type OpenApiDialect, refTo, schemasOf } from './openapi-schemas.ts';
 

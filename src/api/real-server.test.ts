@@ -1,14 +1,14 @@
 // Regression tests for requests where the simulator's response once differed from a real
 // kube-apiserver's. The expected messages come from that server (v1.34.3).
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from './meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import type { ApiObject } from './meta/object.ts';
 import { findKind } from './registry.ts';
 import { make, template, workload, type Parts } from './testing/kind-objects.ts';
 import { formatFieldError } from './validation/field-error.ts';
 import { computeWarnings } from './warnings/warnings.ts';
 import { dropGatedFields } from './limits/find-fields.ts';
-import { saysNotSimulated } from './limits/not-simulated.ts';
+import { saysNotSimulated } from '#lib/not-simulated.ts';
 
 const create = (type: string, parts: Parts): ApiObject =>
   dropGatedFields(make(...(type.split(' ') as [string, string]), parts));

@@ -14,7 +14,7 @@ import { healActions, faultActions, kindOf, type PlannedFault } from './faults.t
 import { planFaults } from './plan-faults.ts';
 import type { ClusterShape, PresetName } from '#actions/run.ts';
 import { cloudPresets, defaultEpochMs } from '#actions/run.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { BootSnapshot } from '#cluster/assemble-cluster.ts';
 import { makeBootSnapshot } from '#cluster/make-boot-snapshot.ts';
 import { parseShared } from '#cluster/shared-json.ts';
@@ -418,7 +418,12 @@ class Simulation {
   }
 
   private checkPicture(): void {
-    const mismatch = this.picture.describeMismatch(this.world);
+    const describe = () => this.picture.describeMismatch(this.world);
+    // A scheduler whose list of pods failed during the faults may still be waiting to try again.
+    // Totals that are wrong stay wrong.
+    this.waitFor(60_000, 500, () => describe() === undefined);
+
+    const mismatch = describe();
     if (mismatch !== undefined) this.fail('the picture counts as the scheduler does', mismatch);
   }
 }

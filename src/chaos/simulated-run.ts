@@ -1,6 +1,6 @@
 // Converts a simulated seed to a Run, so that the page can show it.
 import type { SimulationResult } from './simulate.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { defaultEpochMs, protocolVersion, type Run } from '#actions/run.ts';
 
 /** The run replays with the correct programs, so an injected bug does not show. */

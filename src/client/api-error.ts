@@ -1,5 +1,5 @@
 // An error response from the API server, thrown with the server's Status.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Status } from '#api/meta/object.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import { PlainError } from '#kernel/plain-error.ts';

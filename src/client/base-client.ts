@@ -1,5 +1,5 @@
 // Turns the verbs of an ApiClient into requests by path. A subclass decides how to send them.
-import { merged } from '#api/meta/merged.ts';
+import { merged } from '#lib/merged.ts';
 import type { ApiObject, ListOf, Status } from '#api/meta/object.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpResponse } from '#wire/http/http.ts';

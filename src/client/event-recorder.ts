@@ -1,7 +1,7 @@
 // Records Kubernetes Events in the background. Like client-go, it counts repeated events and drops
 // floods.
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { formatMicroTime, formatTime } from '#api/meta/time.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { formatMicroTime, formatTime } from '#lib/time.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Host, Mailbox } from '#kernel/host.ts';

@@ -1,6 +1,6 @@
 // Parses command-line flags like the Kubernetes binaries (pflag): `--name=value`, `--name value`,
 // or a bare `--name` for true.
-import { parseDuration } from '#api/meta/time.ts';
+import { parseDuration } from '#lib/time.ts';
 import { scanFlags } from './scan-flags.ts';
 
 export interface Flags {

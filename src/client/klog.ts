@@ -1,5 +1,5 @@
 // Log lines as klog writes them: `I0101 00:00:06.939000       1 server_linux.go:132] "Using iptables Proxier"`.
-import { civilTime } from '#api/meta/time.ts';
+import { civilTime } from '#lib/time.ts';
 import type { Host } from '#kernel/host.ts';
 
 const pad = (value: number, digits: number): string => String(value).padStart(digits, '0');

@@ -1,7 +1,7 @@
 // Reads a kubeconfig file: the API server's address and the client's credentials.
-import { decodeBase64 } from '#api/meta/base64.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { parseSharedYaml } from '#api/yaml/parse-yaml.ts';
+import { decodeBase64 } from '#lib/base64.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { parseSharedYaml } from '#lang/yaml/parse-yaml.ts';
 import type { Host } from '#kernel/host.ts';
 import { decodeCertificates, decodePrivateKey } from '#wire/security/tls-handshake.ts';
 import type { KeyPair, TlsIdentity } from '#wire/security/tls.ts';

@@ -1,7 +1,7 @@
 // Leader election on a Lease, as in client-go: one holder is active, and the others check the Lease
 // every few seconds.
 import type { Lease } from '#api/generated/coordination-v1.ts';
-import { formatMicroTime } from '#api/meta/time.ts';
+import { formatMicroTime } from '#lib/time.ts';
 import type { Host } from '#kernel/host.ts';
 import { PlainError } from '#kernel/plain-error.ts';
 import type { Task, TaskHandle } from '#kernel/task.ts';

@@ -1,7 +1,7 @@
 // Option parsing for command-line tools. A tool lists the options that it supports, and any other
 // is rejected (decision 16).
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { memoize } from '#api/meta/memoize.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { memoize } from '#lib/memoize.ts';
 import { type Arity, FlagError, ScanError, scanFlags } from './scan-flags.ts';
 
 /** Each option appears under the first of its names. */

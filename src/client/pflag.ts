@@ -1,5 +1,5 @@
 // Parses command-line flags like pflag, with its error messages.
-import { parseDuration } from '#api/meta/time.ts';
+import { parseDuration } from '#lib/time.ts';
 import { FlagError, scanFlags } from './scan-flags.ts';
 
 type FlagType = 'bool' | 'string' | 'int' | 'int64' | 'strings' | 'array' | 'duration';

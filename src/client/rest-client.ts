@@ -1,6 +1,6 @@
 // A REST client for one API server or load balancer: headers, errors, and server-requested retries.
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { merged } from '#api/meta/merged.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { merged } from '#lib/merged.ts';
 import type { Status } from '#api/meta/object.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { DialOptions, TrafficClass, Host } from '#kernel/host.ts';

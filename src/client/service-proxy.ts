@@ -3,7 +3,7 @@
 import type { Secret, Service, ServicePort } from '#api/generated/core-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import type { ServiceBackendPort } from '#api/generated/networking-v1.ts';
-import { decodeBase64 } from '#api/meta/base64.ts';
+import { decodeBase64 } from '#lib/base64.ts';
 import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,7 +1,7 @@
 // Creates a cluster's machines with their files and units, and powers them on, either fresh at time
 // 0 or from a boot snapshot. The programs do the rest.
 import { backupManifestPath } from '#actions/home.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Program } from '#kernel/host.ts';
 import { createWorld } from '#kernel/create-world.ts';
 import { createRandom } from '#kernel/random.ts';

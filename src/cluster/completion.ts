@@ -1,7 +1,7 @@
 // Tab completion on a machine, from the shell's state, the disk and the cluster's object names.
 // Works before a shell has started.
 import type { Machine, World } from '#kernel/world.ts';
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
 import { helmCompletionTree } from '#programs/tools/helm/main.ts';
 import { completionTree } from '#programs/tools/kubectl/completion.ts';
 import { applets } from '#programs/tools/shell/applet-table.ts';

@@ -1,5 +1,5 @@
 // Computes the writes that restoring a snapshot loses.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 
 export interface LostWrite {
   readonly key: string;

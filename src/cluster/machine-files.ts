@@ -1,5 +1,5 @@
 // The files and units that each kind of machine has before its first boot.
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { pauseImage } from '#images/catalog.ts';
 import { sourcesPath, sourcesText, statusText } from '#images/package-repository.ts';
 import { packageStatusPath } from '#images/releases.ts';

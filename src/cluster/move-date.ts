@@ -1,8 +1,8 @@
 // Reads a boot snapshot as if its cluster had been booted on another date (decision 20). A test
 // compares the result with a real boot on that date, so a new date format cannot go unnoticed.
-import { decodeBase64, encodeBase64 } from '#api/meta/base64.ts';
-import { memoize } from '#api/meta/memoize.ts';
-import { formatTime, parseTime } from '#api/meta/time.ts';
+import { decodeBase64, encodeBase64 } from '#lib/base64.ts';
+import { memoize } from '#lib/memoize.ts';
+import { formatTime, parseTime } from '#lib/time.ts';
 import { assert } from '#kernel/assert.ts';
 import type { SavedFile } from '#kernel/world.ts';
 import { writeSnapshot } from '#programs/control-plane/etcd/snapshot-file.ts';

@@ -1,6 +1,6 @@
 // The clusters that can be chosen by name.
 import type { ClusterShape, PresetName } from '#actions/run.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { registryMachines } from '#images/catalog.ts';
 import { previousVersion } from '#images/releases.ts';
 import type { WantedSpare } from '#kernel/world.ts';

@@ -1,7 +1,7 @@
 // Handles what Terrarium can't know about an image. A step that needs an unknown file, variable,
 // program or option counts as a success, and the trace records that (decision 25). This applies to
 // what a pod declares, never to what a user types.
-import { saysNotSimulated } from '#api/limits/not-simulated.ts';
+import { saysNotSimulated } from '#lib/not-simulated.ts';
 import type { ExitCode, Host } from '#kernel/host.ts';
 import type { AssumedEvent } from '#wire/assumed-event.ts';
 import { type ImageFacts, imageVariable, isForeign, readImageFacts } from './image-facts.ts';

@@ -1,6 +1,6 @@
 // Simulates the server that an image describes (see known/known-image.ts): its startup log, ports
 // and responses.
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { textResponse } from '#wire/http/http-responses.ts';

@@ -1,6 +1,6 @@
 // The Debian repository that machines install Kubernetes packages from. Like pkgs.k8s.io, it has
 // one folder per minor version. A registry machine serves it.
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import { registryMachines } from './catalog.ts';
 import { releases } from './releases.ts';
 

@@ -373,6 +373,7 @@ export interface Machine {
   rotFile(path: string, record?: number): void;
   readFile(path: string): unknown;
   writeFile(path: string, value: unknown): void;
+  removeFile(path: string): void;
   listFiles(folder: string): readonly string[];
   /** Everything at and below `folder`, for `restoreFiles` on a machine of another world. */
   saveFiles(folder: string): readonly SavedFile[];

@@ -1,6 +1,12 @@
-// Small helpers for plain JSON values, shared by all patch types. None mutates its arguments.
-import type { Json } from '../object.ts';
+// Plain JSON values, and small helpers for them. None mutates its arguments.
 
+export type Json =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly Json[]
+  | { readonly [key: string]: Json };
 export type JsonObject = { readonly [key: string]: Json };
 export type MutableObject = { [key: string]: Json };
 

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import fc from 'fast-check';
 import { decodeBase64, decodeBase64Bytes, encodeBase64 } from './base64.ts';
-import { fnv32a, safeEncodeString } from './hash.ts';
-import { generatedName, isDns1123Label, isQualifiedName } from './names.ts';
+import { safeEncodeString } from '#api/meta/template-hash.ts';
+import { fnv32a } from './hash.ts';
+import { generatedName, isDns1123Label, isQualifiedName } from '#api/meta/names.ts';
 import {
   civilTime,
   formatDuration,

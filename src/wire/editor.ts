@@ -1,6 +1,6 @@
 // Lets a simulated program ask the user to edit text. The program emits a trace event and waits;
 // the session shows an editor, and returns what the user saves.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import type { Host, Mailbox } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { World } from '#kernel/world.ts';

@@ -1,5 +1,5 @@
 // Counters, histograms, and the Prometheus text format (0.0.4) for /metrics.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Host } from '#kernel/host.ts';
 import type { HttpResponse } from './http/http.ts';
 

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
-import { defineTexts } from '../text.ts';
+import { defineTexts } from '#text/text.ts';
 
 const schema = v.strictObject({
   do: v.literal('add-worker'),
@@ -32,7 +32,7 @@ export const addWorker: ActionKind<typeof schema> = {
   describe: ({ name }, world) => ({
     // Like a repair, it adds capacity and gets a story.
     level: 'good',
-    sentence: texts['add-worker']({ machine: name ?? world.spareName ?? '' }),
+    sentence: texts['add-worker']({ machine: name ?? world?.spareName ?? '' }),
   }),
   menu: () => [{ label: labels['add-worker'](), isRepair: true, actions: [{ do: 'add-worker' }] }],
 };

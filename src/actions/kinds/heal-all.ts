@@ -1,7 +1,7 @@
 // Removes all network faults.
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
-import { defineTexts } from '../text.ts';
+import { defineTexts } from '#text/text.ts';
 
 const schema = v.strictObject({ do: v.literal('heal-all') });
 

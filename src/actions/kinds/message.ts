@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
-import { defineTexts } from '../text.ts';
+import { defineTexts } from '#text/text.ts';
 
 /** The ID of the message's send event. */
 const id = v.pipe(v.number(), v.integer(), v.minValue(1));
@@ -33,7 +33,7 @@ export const message: ActionKind<typeof schema> = {
     else world.delayMessage(fault.id, fault.delayMs);
   },
   describe(fault, world) {
-    const target = world.inFlight().find((each) => each.id === fault.id);
+    const target = world?.inFlight().find((each) => each.id === fault.id);
     if (target === undefined) throw new Error(`message ${fault.id} is not in flight`);
 
     const params = { note: target.note, from: target.from.machine, to: target.to.machine };

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { FaultRule } from '#kernel/world.ts';
 import type { ActionKind, ActionOf } from '../action-kind.ts';
 import * as field from '../fields.ts';
-import { defineTexts, withDetails, type Sentence } from '../text.ts';
+import { defineTexts, withDetails, type Sentence } from '#text/text.ts';
 import type { heal } from './heal.ts';
 
 const machines = v.pipe(v.array(field.name), v.maxLength(1000));

@@ -1,7 +1,7 @@
 // Tests that a fault defined in a single file works in the cluster, the timeline and a shared link.
 import { expect, it } from 'vitest';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
-import { parseAction } from '#scene/story/testing/play.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
+import { parseAction } from '#scene/tell/story/testing/play.ts';
 import { encodeLink } from '#session/links/encode-link.ts';
 import { decodeLink } from '#session/links/link.ts';
 import { LiveRun } from '#session/run/live-run.ts';

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
-import { defineTexts } from '../text.ts';
+import { defineTexts } from '#text/text.ts';
 
 const count = v.exactOptional(v.pipe(v.number(), v.safeInteger(), v.minValue(0)));
 const attributes = v.strictObject({

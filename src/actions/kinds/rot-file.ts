@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { ActionKind, ActionOf } from '../action-kind.ts';
 import { etcdDataFolder, restartEtcd } from '../etcd-member.ts';
 import * as field from '../fields.ts';
-import { defineTexts } from '../text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { kill } from './kill.ts';
 
 const schema = v.strictObject({

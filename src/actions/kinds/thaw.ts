@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { processState, requireProcess } from '../checks.ts';
 import * as field from '../fields.ts';
-import { defineTexts } from '../text.ts';
+import { defineTexts } from '#text/text.ts';
 
 const schema = v.strictObject({ do: v.literal('thaw'), machine: field.name, process: field.name });
 

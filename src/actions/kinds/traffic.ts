@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
-import { defineTexts, withDetails } from '../text.ts';
+import { defineTexts, withDetails } from '#text/text.ts';
 
 const entranceSchema = v.strictObject({
   /** The Service that lets visitors in, as `name.namespace`: the app's or a controller's. Or an IP address. */

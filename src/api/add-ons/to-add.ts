@@ -1,6 +1,6 @@
 // The add-ons as the page adds them beside the user's own objects, with which they must never conflict.
 import type { ApiObject } from '../meta/object.ts';
-import { printYaml } from '../yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { addOns, type AddOn } from './add-ons.ts';
 import { gatewayKinds, standInController } from './gateway.ts';
 import { redundantIngress } from './ingress.ts';

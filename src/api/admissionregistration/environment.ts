@@ -1,10 +1,10 @@
 // The CEL environment for admission: its variables and their types.
 import cel from '../cel/engine.deferred.ts';
 import type { Compiled, Environment, Program } from '../cel/environment.ts';
-import type { Library } from '../cel/function.ts';
+import type { Library } from '#lang/cel/function.ts';
 import { authorizerLibrary, authorizerType, resourceCheckType } from '../cel/library/authz.ts';
-import { bool, dyn, listOf, mapOf, objectOf, string, type CelType } from '../cel/types.ts';
-import { definedFields } from '../meta/defined-fields.ts';
+import { bool, dyn, listOf, mapOf, objectOf, string, type CelType } from '#lang/cel/types.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { PolicySpec } from './types.ts';
 
 const record = (name: string, fields: Readonly<Record<string, CelType>>): CelType =>

@@ -1,7 +1,7 @@
 // Type-checks a ValidatingAdmissionPolicy's expressions against the fields of the kinds that it
 // matches. Problems become warnings in the policy's status, as in
 // k8s.io/apiserver/pkg/admission/plugin/policy/validating/typechecking.go.
-import { ascending } from '../meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Compiled } from '../cel/environment.ts';
 import {
   bool,
@@ -15,7 +15,7 @@ import {
   string,
   timestamp,
   type CelType,
-} from '../cel/types.ts';
+} from '#lang/cel/types.ts';
 import type { ExpressionWarning } from '../generated/admissionregistration-v1.ts';
 import { definitionOf, findKindDefinition } from '../meta/structure.ts';
 import { findResource } from '../registry.ts';

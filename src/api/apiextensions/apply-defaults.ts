@@ -1,6 +1,6 @@
 // Fills in the schema's defaults for missing fields. Copies only the parts that change.
 import type { Json } from '../meta/object.ts';
-import { get, isList, isObject, type JsonObject } from '../meta/patch/values.ts';
+import { get, isList, isObject, type JsonObject } from '#lib/json.ts';
 import { withField, type SchemaNode } from './schema-node.ts';
 
 export function applyDefaults(value: Json, schema: SchemaNode | undefined): Json {

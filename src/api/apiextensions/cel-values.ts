@@ -1,9 +1,9 @@
 // Converts a schema's objects to CEL values: typed fields, escaped names, ints according to the
 // schema, and sets and maps according to their list type.
-import { decodeBase64Bytes } from '../meta/base64.ts';
-import * as types from '../cel/types.ts';
-import type { CelType } from '../cel/types.ts';
-import { parseDuration, parseTimestamp } from '../cel/time.ts';
+import { decodeBase64Bytes } from '#lib/base64.ts';
+import * as types from '#lang/cel/types.ts';
+import type { CelType } from '#lang/cel/types.ts';
+import { parseDuration, parseTimestamp } from '#lang/cel/time.ts';
 import {
   Bytes,
   CelError,
@@ -13,9 +13,9 @@ import {
   Timestamp,
   type CelMap,
   type CelValue,
-} from '../cel/values.ts';
+} from '#lang/cel/values.ts';
 import type { Json } from '../meta/object.ts';
-import { get, isList, isObject, type JsonObject } from '../meta/patch/values.ts';
+import { get, isList, isObject, type JsonObject } from '#lib/json.ts';
 import { SchemaNode } from './schema-node.ts';
 
 const keywords = new Set([

@@ -1,7 +1,7 @@
 // Builds a kind declaration for each served version of a CustomResourceDefinition, from that
 // version's schema.
 import type { Column, FieldError, KindDeclaration } from '../contract.ts';
-import { runtimeCostBudget } from '../cel/limits.ts';
+import { runtimeCostBudget } from '#lang/cel/limits.ts';
 import type {
   CustomResourceDefinition,
   CustomResourceDefinitionVersion,
@@ -9,11 +9,11 @@ import type {
 } from '../generated/apiextensions-v1.ts';
 import { column, withGeneration } from '../kind.ts';
 import { decodeObject, type Decoded } from '../meta/decode.ts';
-import { definedFields } from '../meta/defined-fields.ts';
-import { sameJson } from '../meta/equality.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { ApiObject, Json } from '../meta/object.ts';
-import type { JsonObject } from '../meta/patch/values.ts';
-import { translateTimestampSince } from '../meta/time.ts';
+import type { JsonObject } from '#lib/json.ts';
+import { translateTimestampSince } from '#lib/time.ts';
 import type { FieldErrors } from '../validation/field-error.ts';
 import {
   standardFinalizers,

@@ -1,7 +1,7 @@
 // Converts a custom resource's schema to its published OpenAPI form: adds apiVersion, kind and
 // metadata, and for version 2 removes unsupported features.
 import type { JSONSchemaProps } from '../generated/apiextensions-v1.ts';
-import { definedFields } from '../meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 
 type Node = Readonly<Record<string, unknown>>;
 

@@ -3,7 +3,7 @@
 import { validateName } from '../meta/names.ts';
 import { decodeObject } from '../meta/decode.ts';
 import type { Json, ObjectMeta } from '../meta/object.ts';
-import { get, isList, isObject, type JsonObject } from '../meta/patch/values.ts';
+import { get, isList, isObject, type JsonObject } from '#lib/json.ts';
 import {
   formatFieldError,
   invalid,

@@ -1,7 +1,7 @@
 // The simple paths that definitions use (`.spec.replicas`, `.metadata.labels['a.b']`) and the
 // JSONPath subset of printer columns (filters, indexes, slices).
 import type { Json } from '../meta/object.ts';
-import { get, isList, isObject } from '../meta/patch/values.ts';
+import { get, isList, isObject } from '#lib/json.ts';
 import { withField } from './schema-node.ts';
 
 /** `.spec.replicas` to ['spec', 'replicas']; undefined when it isn't a simple path. */

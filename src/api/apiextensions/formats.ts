@@ -1,11 +1,11 @@
 // The formats that schemas may specify, as defined by go-openapi's strfmt and Kubernetes. Unknown
 // formats are not checked.
-import { readDuration } from '../cel/time.ts';
-import { decodeBase64Bytes } from '../meta/base64.ts';
+import { readDuration } from '#lang/cel/time.ts';
+import { decodeBase64Bytes } from '#lib/base64.ts';
 import { isDns1123Label, isDns1123Subdomain } from '../meta/names.ts';
-import { parseTime } from '../meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import { parseCidr, parseIp } from '../networking/ip.ts';
-import { parseUrl } from '../cel/url.ts';
+import { parseUrl } from '#lang/cel/url.ts';
 
 const isUuid = (text: string, version?: string): boolean => {
   const variant = version === '4' || version === '5' ? '[89ab]' : '[0-9a-f]';

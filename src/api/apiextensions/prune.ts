@@ -1,6 +1,6 @@
 // Pruning: removes and reports fields that aren't in the schema. Copies only the parts that change.
 import type { Json } from '../meta/object.ts';
-import { isList, isObject, type JsonObject } from '../meta/patch/values.ts';
+import { isList, isObject, type JsonObject } from '#lib/json.ts';
 import { withField, type SchemaNode } from './schema-node.ts';
 
 const neverPruned = new Set(['apiVersion', 'kind', 'metadata']);

@@ -1,6 +1,6 @@
 // Rejects a CRD whose rules could cost too much. The schema and the request size limit bound the
 // size of values (apiserver's cel/common/schemas.go, apiextensions' validation.go).
-import type { Extent } from '../cel/estimate.ts';
+import type { Extent } from '#lang/cel/estimate.ts';
 import type { ValidationRule } from '../generated/apiextensions-v1.ts';
 import { forbidden, type FieldErrors } from '../validation/field-error.ts';
 import { celFieldsOf, celTypeOf } from './cel-values.ts';

@@ -2,13 +2,13 @@
 import type { FieldError } from '../contract.ts';
 import { cel } from '../cel/engine.ts';
 import type { Budget, Environment, Program } from '../cel/environment.ts';
-import { outOfBudget } from '../cel/limits.ts';
-import * as types from '../cel/types.ts';
-import { none, Optional, type CelValue } from '../cel/values.ts';
+import { outOfBudget } from '#lang/cel/limits.ts';
+import * as types from '#lang/cel/types.ts';
+import { none, Optional, type CelValue } from '#lang/cel/values.ts';
 import type { ValidationRule } from '../generated/apiextensions-v1.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { Json } from '../meta/object.ts';
-import { get, isList, isObject } from '../meta/patch/values.ts';
+import { get, isList, isObject } from '#lib/json.ts';
 import { formatFieldError, type FieldErrors } from '../validation/field-error.ts';
 import { celTypeOf, toCel } from './cel-values.ts';
 import { childPath, oldFieldsOf, type SchemaNode } from './schema-node.ts';

@@ -1,8 +1,8 @@
 // An immutable schema with its fields, patterns and enums prepared for fast lookup.
 import type { JSONSchemaProps } from '../generated/apiextensions-v1.ts';
 import type { Json } from '../meta/object.ts';
-import { set, isObject, type JsonObject } from '../meta/patch/values.ts';
-import { compileRegex, type Regex } from '../regex/regex.ts';
+import { set, isObject, type JsonObject } from '#lib/json.ts';
+import { compileRegex, type Regex } from '#lang/regex/regex.ts';
 
 export type ListType = 'atomic' | 'set' | 'map';
 

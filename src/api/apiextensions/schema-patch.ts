@@ -1,6 +1,6 @@
 // Adapts a custom resource's schema for patches and server-side apply: list maps with their keys,
 // sets, and atomic maps.
-import { omitEmpty } from '../meta/defined-fields.ts';
+import { omitEmpty } from '#lib/defined-fields.ts';
 import type { PatchSchema } from '../meta/patch/schema.ts';
 import { patchSchemaOf } from '../meta/patch/structure-schema.ts';
 import type { Json } from '../meta/object.ts';

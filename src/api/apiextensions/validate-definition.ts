@@ -10,7 +10,7 @@ import type {
 } from '../generated/apiextensions-v1.ts';
 import { isConditionTrue } from '../meta/conditions.ts';
 import { isDns1035Label, isDns1123Subdomain } from '../meta/names.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { FieldError } from '../contract.ts';
 import {
   forbidden,

@@ -1,8 +1,8 @@
 // Checks beyond JSON schema: unique keys in list maps, unique set members, and apiVersion and kind
 // of embedded resources.
-import { canonicalText } from '../meta/hash.ts';
+import { canonicalText } from '#lib/hash.ts';
 import type { Json } from '../meta/object.ts';
-import { get, isList, isObject } from '../meta/patch/values.ts';
+import { get, isList, isObject } from '#lib/json.ts';
 import { duplicate, invalid, type FieldErrors } from '../validation/field-error.ts';
 import { checkEmbedded } from './embedded.ts';
 import type { SchemaNode } from './schema-node.ts';

@@ -1,8 +1,8 @@
 // Validates that the replica fields of a scale subresource are non-negative integers.
 import type { CustomResourceSubresourceScale } from '../generated/apiextensions-v1.ts';
-import { goValue } from '../meta/go-value.ts';
+import { goValue } from '#lang/go/go-value.ts';
 import type { Json } from '../meta/object.ts';
-import { get, isList, isObject, type JsonObject } from '../meta/patch/values.ts';
+import { get, isList, isObject, type JsonObject } from '#lib/json.ts';
 import { invalid, type FieldErrors } from '../validation/field-error.ts';
 
 const largest = 2 ** 31 - 1;

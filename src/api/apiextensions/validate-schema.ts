@@ -1,10 +1,10 @@
 // Validates a CRD's schema: it must be structural, its defaults must be valid, and its patterns and
 // rules must compile.
-import { ascending } from '../meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { JSONSchemaProps, ValidationRule } from '../generated/apiextensions-v1.ts';
 import type { Json } from '../meta/object.ts';
-import { isList, isObject } from '../meta/patch/values.ts';
-import { compileRegex } from '../regex/regex.ts';
+import { isList, isObject } from '#lib/json.ts';
+import { compileRegex } from '#lang/regex/regex.ts';
 import {
   forbidden,
   invalid,

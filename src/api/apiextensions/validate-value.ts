@@ -1,9 +1,9 @@
 // Validates values against their schema, with kube-openapi's messages: types, required fields,
 // ranges, patterns, formats and enums.
 import type { FieldError } from '../contract.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { Json } from '../meta/object.ts';
-import { get, isList, isObject, type JsonObject } from '../meta/patch/values.ts';
+import { get, isList, isObject, type JsonObject } from '#lib/json.ts';
 import {
   invalid,
   notSupported,

@@ -2,7 +2,7 @@
 import type { FieldError } from '../contract.ts';
 import type { DaemonSet, DaemonSetSpec, DaemonSetUpdateStrategy } from '../generated/apps-v1.ts';
 import { columns, declareKind, fill, mapField } from '../kind.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { formatLabelSelector } from '../meta/labels.ts';
 import { defaultTemplate } from '../core/pod-defaults.ts';
 import { templateGenerationAnnotation } from '../meta/well-known.ts';

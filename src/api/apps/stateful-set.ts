@@ -2,7 +2,7 @@
 import type { FieldError } from '../contract.ts';
 import type { StatefulSet, StatefulSetSpec } from '../generated/apps-v1.ts';
 import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { defaultTemplate } from '../core/pod-defaults.ts';
 import { defaultClaimSpec, validateClaimSpec } from '../core/persistent-volume-claim.ts';
 import { age, containerCells } from '../printing/cells.ts';

@@ -2,7 +2,7 @@
 import type { FieldError } from '../contract.ts';
 import type { CronJob, CronJobSpec } from '../generated/batch-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
-import { translateTimestampSince } from '../meta/time.ts';
+import { translateTimestampSince } from '#lib/time.ts';
 import { zoneOffsetMs } from '../meta/time-zone.ts';
 import { defaultTemplate } from '../core/pod-defaults.ts';
 import { age, containerCells, none } from '../printing/cells.ts';

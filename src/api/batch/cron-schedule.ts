@@ -1,6 +1,6 @@
 // Parses cron schedules like robfig/cron, with its error messages, and computes their next run
 // time.
-import { civilTime, parseDuration } from '../meta/time.ts';
+import { civilTime, parseDuration } from '#lib/time.ts';
 import { zoneOffsetMs } from '../meta/time-zone.ts';
 
 interface Field {

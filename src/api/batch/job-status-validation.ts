@@ -2,8 +2,8 @@
 // registry/batch/job). Only changed values must be valid.
 import type { Job, JobStatus } from '../generated/batch-v1.ts';
 import { isConditionTrue } from '../meta/conditions.ts';
-import { sameJson } from '../meta/equality.ts';
-import { parseTime } from '../meta/time.ts';
+import { sameJson } from '#lib/equality.ts';
+import { parseTime } from '#lib/time.ts';
 import {
   checkNonNegative,
   duplicate,

@@ -1,8 +1,8 @@
 // Tests the values and errors of expressions against cel-go's messages.
 import { describe, expect, it } from 'vitest';
 import { Environment, evaluate } from './environment.ts';
-import * as types from './types.ts';
-import { fromJson, toJson, type CelValue } from './values.ts';
+import * as types from '#lang/cel/types.ts';
+import { fromJson, toJson, type CelValue } from '#lang/cel/values.ts';
 import type { Json } from '../meta/object.ts';
 
 const environment = new Environment({

@@ -1,10 +1,11 @@
 // CEL as the API server uses it: compile an expression against declared variables, then evaluate it
 // within a cost budget.
-import { CostExceeded, type Budget, type Step } from './budget.ts';
-import { checkExpression, type Findings, type Scope } from './check.ts';
-import { greatestCost, type Extent } from './estimate.ts';
-import { makeStep } from './evaluate.ts';
-import { FunctionTable, type Library } from './function.ts';
+import { isOverflow } from '#lib/stack-overflow.ts';
+import { CostExceeded, type Budget, type Step } from '#lang/cel/budget.ts';
+import { checkExpression, type Findings, type Scope } from '#lang/cel/check.ts';
+import { greatestCost, type Extent } from '#lang/cel/estimate.ts';
+import { makeStep } from '#lang/cel/evaluate.ts';
+import { FunctionTable, type Library } from '#lang/cel/function.ts';
 import { formatLibrary } from './library/format.ts';
 import { listLibrary } from './library/lists.ts';
 import { networkLibrary } from './library/network.ts';
@@ -12,14 +13,14 @@ import { quantityLibrary } from './library/quantity.ts';
 import { semverLibrary } from './library/semver.ts';
 import { standardLibrary } from './library/standard.ts';
 import { stringLibrary } from './library/strings.ts';
-import { perCallLimit, runtimeCostBudget } from './limits.ts';
-import { parseExpression } from './parse.ts';
-import { formatProblems } from './problem.ts';
-import { formatType, type CelType } from './types.ts';
-import { CelError, type CelValue } from './values.ts';
+import { perCallLimit, runtimeCostBudget } from '#lang/cel/limits.ts';
+import { parseExpression } from '#lang/cel/parse.ts';
+import { formatProblems } from '#lang/cel/problem.ts';
+import { formatType, type CelType } from '#lang/cel/types.ts';
+import { CelError, type CelValue } from '#lang/cel/values.ts';
 
-export type { Budget } from './budget.ts';
-export { conditionsCostBudget, outOfBudget, runtimeCostBudget } from './limits.ts';
+export type { Budget } from '#lang/cel/budget.ts';
+export { conditionsCostBudget, outOfBudget, runtimeCostBudget } from '#lang/cel/limits.ts';
 
 export interface EnvironmentOptions {
   readonly variables: Readonly<Record<string, CelType>>;
@@ -137,7 +138,7 @@ export function evaluate(
   } catch (error) {
     if (error instanceof CelError) return { error: error.message, exceeded: false };
     if (error instanceof CostExceeded) return { error: error.message, exceeded: true };
-    if (error instanceof RangeError)
+    if (isOverflow(error))
       return { error: 'operation cancelled: evaluation is too deep', exceeded: true };
     throw error;
   } finally {

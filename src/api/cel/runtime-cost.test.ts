@@ -1,8 +1,8 @@
 // Tests runtime costs against the numbers in Kubernetes' TestCelCostStability.
 import { describe, expect, it } from 'vitest';
 import { Environment, evaluate } from './environment.ts';
-import { dyn } from './types.ts';
-import { fromJson } from './values.ts';
+import { dyn } from '#lang/cel/types.ts';
+import { fromJson } from '#lang/cel/values.ts';
 
 const self = {
   text: 'twelve signs',

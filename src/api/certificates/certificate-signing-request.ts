@@ -5,9 +5,9 @@ import type {
   CertificateSigningRequestStatus,
 } from '../generated/certificates-v1.ts';
 import { columns, declareKind } from '../kind.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { isDns1123Label, isDns1123Subdomain } from '../meta/names.ts';
-import { humanDuration } from '../meta/time.ts';
+import { humanDuration } from '#lib/time.ts';
 import { age, none } from '../printing/cells.ts';
 import {
   duplicate,

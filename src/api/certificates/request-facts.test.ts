@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '../meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import { parseSigningRequest } from './request-facts.ts';
 
 /**

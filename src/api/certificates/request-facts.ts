@@ -1,7 +1,7 @@
 // Parses a certificate signing request. Real clients send PKCS #10 (DER in PEM); simulated programs
 // send the same fields as JSON in PEM.
 import ipaddr from 'ipaddr.js';
-import { decodeBase64, decodeBase64Bytes, decodeUtf8 } from '../meta/base64.ts';
+import { decodeBase64, decodeBase64Bytes, decodeUtf8 } from '#lib/base64.ts';
 import { derOid, derParts, derTag, readDer, type DerValue } from '../meta/der.ts';
 
 export interface RequestFacts {

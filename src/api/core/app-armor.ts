@@ -1,7 +1,7 @@
 // Copies a new pod's deprecated AppArmor annotations into the fields that replaced them.
 import type { AppArmorProfile, Container, Pod } from '../generated/core-v1.ts';
 import { mapField, mapSame } from '../kind.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { appArmorPrefix } from '../meta/well-known.ts';
 
 export const appArmorAdvice = 'deprecated since v1.30; use the "appArmorProfile" field instead';

@@ -2,7 +2,7 @@
 import type { FieldError } from '../contract.ts';
 import type { ConfigMap } from '../generated/core-v1.ts';
 import { columns, declareKind } from '../kind.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { age } from '../printing/cells.ts';
 import { forbidden, invalid, tooLong, type FieldErrors } from '../validation/field-error.ts';
 import { checkConfigKeys } from '../validation/metadata.ts';

@@ -1,8 +1,8 @@
 // A container's environment variables: its own, those from ConfigMaps, Secrets and fields, and
 // those for Services.
-import { ascending } from '../meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { expandVariables, maxEnvLength } from './expand-variables.ts';
-import { memoizeByIdentity } from '../meta/memoize.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
 import type {
   ConfigMap,
   ConfigMapEnvSource,
@@ -11,7 +11,7 @@ import type {
   Pod,
   Service,
 } from '../generated/core-v1.ts';
-import { decodeBase64Bytes, decodeUtf8 } from '../meta/base64.ts';
+import { decodeBase64Bytes, decodeUtf8 } from '#lib/base64.ts';
 import type { ApiObject } from '../meta/object.ts';
 import { milliValue, wholeValue } from '../meta/quantity.ts';
 

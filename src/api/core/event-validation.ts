@@ -1,7 +1,7 @@
 // Validation of Events (pkg/apis/core/validation/events.go). Errors use the field names of the core
 // form.
 import type { Event as EventsEvent } from '../generated/events-v1.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { isQualifiedName } from '../meta/names.ts';
 import { checkText, invalid, required, type FieldErrors } from '../validation/field-error.ts';
 import { invalidGoStruct } from './go-dump.ts';

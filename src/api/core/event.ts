@@ -3,7 +3,7 @@
 import type { Event } from '../generated/core-v1.ts';
 import type { Event as EventsEvent } from '../generated/events-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
-import { translateTimestampSince } from '../meta/time.ts';
+import { translateTimestampSince } from '#lib/time.ts';
 import type { Json } from '../meta/object.ts';
 import { validateEventUpdate, validateNewEvent, validateReport } from './event-validation.ts';
 

@@ -2,7 +2,7 @@
 import type { FieldError } from '../contract.ts';
 import type { LimitRange, LimitRangeItem, ResourceQuota } from '../generated/core-v1.ts';
 import { column, columns, declareKind, mapField, mapSame } from '../kind.ts';
-import { definedFields } from '../meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { isQualifiedName } from '../meta/names.ts';
 import { compareQuantity, formatQuantity, quantityOf, type Quantity } from '../meta/quantity.ts';
 import { age } from '../printing/cells.ts';

@@ -1,6 +1,6 @@
 // Infers from a container's settings which Services its program calls. The picture draws these
 // calls, and a stand-in performs them.
-import { definedFields } from '../meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 
 export interface NamedHost {
   /** The first label of the host name: a Service, if one of this name exists. */

@@ -5,8 +5,8 @@ import type {
   TypedObjectReference,
 } from '../generated/core-v1.ts';
 import { columns, declareKind, fill, withoutFields } from '../kind.ts';
-import { definedFields } from '../meta/defined-fields.ts';
-import { sameJson } from '../meta/equality.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { sameJson } from '#lib/equality.ts';
 import { isDns1123Subdomain } from '../meta/names.ts';
 import { compareQuantity, quantityOf } from '../meta/quantity.ts';
 import { age, unset } from '../printing/cells.ts';

@@ -1,7 +1,7 @@
 // PersistentVolume: a piece of storage that outlives pods.
 import type { PersistentVolume, PersistentVolumeSpec } from '../generated/core-v1.ts';
 import { columns, declareKind, fill, mapField } from '../kind.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { isDns1123Label, isDns1123Subdomain } from '../meta/names.ts';
 import { quantityOf } from '../meta/quantity.ts';
 import { age, unset } from '../printing/cells.ts';
@@ -20,7 +20,7 @@ import { accessModesText, checkAccessModes } from './persistent-volume-claim.ts'
 import { validateNodeSelector } from './placement-validation.ts';
 import { checkSources } from './volume-validation.ts';
 import { goDiff, invalidGoStruct } from './go-dump.ts';
-import { definedFields } from '../meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 
 /** The volume sources, in upstream's validation order. */
 const sources =

@@ -1,7 +1,7 @@
 // A pod's total requests and limits. The scheduler, the kubelet, quotas, kubectl and the picture
 // all use this calculation. Source: k8s.io/component-helpers/resource.
 import type { Container, PodSpec } from '../generated/core-v1.ts';
-import { memoizeByIdentity } from '../meta/memoize.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
 import {
   addResources,
   maxResources,

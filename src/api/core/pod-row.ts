@@ -5,7 +5,7 @@ import type { ContainerStatus, Pod } from '../generated/core-v1.ts';
 import { findCondition, isConditionTrue } from '../meta/conditions.ts';
 import type { Json } from '../meta/object.ts';
 import { age, none } from '../printing/cells.ts';
-import { translateTimestampSince } from '../meta/time.ts';
+import { translateTimestampSince } from '#lib/time.ts';
 
 /** Why a container is not running. Undefined if it's running or its state is unknown. */
 function stateReason({ state: { waiting, terminated } = {} }: ContainerStatus): string | undefined {

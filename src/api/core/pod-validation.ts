@@ -8,7 +8,7 @@ import type {
   PodSpec,
   PodTemplateSpec,
 } from '../generated/core-v1.ts';
-import { notSimulated } from '../limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import {
   isDns1123Label,
   isDns1123Subdomain,

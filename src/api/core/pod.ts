@@ -2,8 +2,8 @@
 import type { FieldError } from '../contract.ts';
 import type { Container, Toleration, Pod, PodSpec } from '../generated/core-v1.ts';
 import { columns, declareKind } from '../kind.ts';
-import { definedFields } from '../meta/defined-fields.ts';
-import { sameJson } from '../meta/equality.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { sameJson } from '#lib/equality.ts';
 import { forbidden, invalid, type FieldErrors } from '../validation/field-error.ts';
 import { defaultPod } from './pod-defaults.ts';
 import { goDiff } from './go-dump.ts';

@@ -2,7 +2,7 @@
 // (pkg/quota/v1/evaluator/core).
 import { isTerminalPhase } from './pod-state.ts';
 import { podTotal } from './pod-resources.ts';
-import { ascending } from '../meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type {
   Container,
   ResourceQuotaSpec,
@@ -18,7 +18,7 @@ import {
   quantityOf,
   type Quantity,
 } from '../meta/quantity.ts';
-import { parseTime } from '../meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import { podQosClass } from './pod-qos.ts';
 import type { ResourceClaimSpec } from '../generated/resource-v1.ts';
 import { alternativesOf, maxDevicesPerClaim } from '../resource/claims.ts';

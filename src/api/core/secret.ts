@@ -2,8 +2,8 @@
 import type { FieldError } from '../contract.ts';
 import type { Secret } from '../generated/core-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
-import { decodeBase64, encodeBase64 } from '../meta/base64.ts';
-import { sameJson } from '../meta/equality.ts';
+import { decodeBase64, encodeBase64 } from '#lib/base64.ts';
+import { sameJson } from '#lib/equality.ts';
 import { serviceAccountNameAnnotation } from '../meta/well-known.ts';
 import { age } from '../printing/cells.ts';
 import {

@@ -2,7 +2,7 @@
 import type { ServiceAccount } from '../generated/core-v1.ts';
 import { columns, declareKind, mapField } from '../kind.ts';
 import { age } from '../printing/cells.ts';
-import { definedFields } from '../meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 
 /** The server keeps only the names of the listed Secrets. */
 const withNamesOnly = (account: ServiceAccount): ServiceAccount =>

@@ -1,7 +1,7 @@
 // Service: a stable address for the pods that match a selector.
 import type { Service, ServicePort, ServiceSpec } from '../generated/core-v1.ts';
 import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
-import { definedFields } from '../meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { age, formatLabels, none } from '../printing/cells.ts';
 import {
   isReachable,

@@ -1,7 +1,7 @@
 // The pod annotations that configure a stand-in. A real cluster ignores them. Each is documented in
 // docs/stand-ins.md.
 import { milliValue, quantityProblem, wholeValue } from '../meta/quantity.ts';
-import { parseDuration } from '../meta/time.ts';
+import { parseDuration } from '#lib/time.ts';
 
 export const standInPrefix = 'stand-in.terrarium/';
 

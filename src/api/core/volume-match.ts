@@ -1,7 +1,7 @@
 // Matches claims with volumes, for the binder controller and the scheduler (component-helpers'
 // FindMatchingVolume).
-import { definedFields } from '../meta/defined-fields.ts';
-import { ascending } from '../meta/order.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { ascending } from '#lib/order.ts';
 import type {
   ObjectReference,
   PersistentVolume,

@@ -1,8 +1,8 @@
 // Finds the fields of an object that Terrarium does not simulate, and drops those whose feature
 // gate is off.
-import { memoize } from '../meta/memoize.ts';
+import { memoize } from '#lib/memoize.ts';
 import { definitionOf, findKindDefinition } from '../meta/structure.ts';
-import { notSimulated } from './not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { gatedFields, unsimulatedFields } from './unsimulated-fields.ts';
 import type { Field, Shape } from '../meta/definition.ts';
 

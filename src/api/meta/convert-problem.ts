@@ -1,6 +1,6 @@
 // The errors of apimachinery's unstructured converter, which decodes the result of a strategic
 // merge. They name neither the field nor the value.
-import { decodeBase64Bytes } from './base64.ts';
+import { decodeBase64Bytes } from '#lib/base64.ts';
 import { illegalBase64At } from './decode.ts';
 import { goTypeFacts } from './structure-facts.ts';
 import { definitionOf } from './structure.ts';

@@ -1,14 +1,14 @@
 // Decodes JSON according to the API's structure. It reports wrong types and unknown fields, drops
 // the nulls and zero values that Go omits, and canonicalizes quantities. Unchanged values are not
 // copied.
-import { quote } from './go-text.ts';
-import { IdentityCache } from './memoize.ts';
-import { decodeBase64Bytes } from './base64.ts';
-import { jsonKindOf } from './go-value.ts';
+import { quote } from '#lang/go/go-text.ts';
+import { IdentityCache } from '#lib/memoize.ts';
+import { decodeBase64Bytes } from '#lib/base64.ts';
+import { jsonKindOf } from '#lang/go/go-value.ts';
 import { canonicalQuantity, quantityFormatProblem, quantityProblem } from './quantity.ts';
 import { definitionOf } from './structure.ts';
 import { goTypeFacts } from './structure-facts.ts';
-import { formatMicroTime, formatTime, parseTime } from './time.ts';
+import { formatMicroTime, formatTime, parseTime } from '#lib/time.ts';
 import type { Definition, Field, Shape } from './definition.ts';
 
 export interface Decoded<T> {

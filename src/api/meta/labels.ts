@@ -2,7 +2,7 @@
 // Errors use the messages of apimachinery/pkg/labels.
 import type { LabelSelector } from '../generated/meta-v1.ts';
 import { isQualifiedName, isValidLabelValue } from './names.ts';
-import { ascending } from './order.ts';
+import { ascending } from '#lib/order.ts';
 
 export type Labels = Readonly<Record<string, string>>;
 
@@ -137,12 +137,16 @@ function formatRequirement({ key, operator, values }: Requirement): string {
   }
 }
 
+/** A LabelSelector as text, which is empty if it selects everything. */
+export const selectorText = (selector: LabelSelector | undefined): string =>
+  formatSelector(toSelector(selector ?? undefined));
+
 /**
  * metav1.FormatLabelSelector, as in SELECTOR columns and describe: `<none>` when it selects
  * everything.
  */
 export function formatLabelSelector(selector: LabelSelector | undefined): string {
-  const text = formatSelector(toSelector(selector));
+  const text = selectorText(selector);
   return text === '' ? '<none>' : text;
 }
 

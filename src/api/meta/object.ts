@@ -1,13 +1,8 @@
 // The shape that every Kubernetes object shares. Objects are plain JSON values; a stored or
 // received object is never mutated.
+import type { Json } from '#lib/json.ts';
 
-export type Json =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly Json[]
-  | { readonly [key: string]: Json };
+export type { Json };
 
 export interface OwnerReference {
   readonly apiVersion: string;

@@ -1,6 +1,6 @@
 // resource.Quantity: amounts of CPU, memory and so on, such as `100m`, `1.5Gi`, `2e3`. Stored
 // exactly, in billionths, and printed in Kubernetes' canonical form.
-import { ascending } from './order.ts';
+import { ascending } from '#lib/order.ts';
 
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent';
 

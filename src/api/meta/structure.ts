@@ -1,6 +1,6 @@
 // The structure of every API object, built from the generated text and the accompanying facts.
 // Definitions are looked up by name, parsed lazily, and immutable.
-import { ascending } from './order.ts';
+import { ascending } from '#lib/order.ts';
 import { structureText } from '../generated/structure-text.ts';
 import { structTypes } from '../vendor/field-facts.ts';
 import { wardleStructure } from '../wardle/structure.ts';

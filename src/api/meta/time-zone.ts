@@ -1,8 +1,8 @@
 // Named time zones, each by its current rule. Intl is not used, because its tables differ between
 // engines.
 import timeZones from './time-zones.deferred.ts';
-import { memoize } from './memoize.ts';
-import { civilTime, formatTime, fromCivil } from './time.ts';
+import { memoize } from '#lib/memoize.ts';
+import { civilTime, formatTime, fromCivil } from '#lib/time.ts';
 
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;

@@ -7,7 +7,7 @@ import { checkText, invalid, required, type FieldErrors } from '../validation/fi
 import { checkSegment } from '../validation/metadata.ts';
 import { formatIp, parseIp } from './ip.ts';
 import { isDns1123Subdomain } from '../meta/names.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { invalidGoStruct } from '../core/go-dump.ts';
 import { checkCidr } from './address-validation.ts';
 

@@ -1,5 +1,5 @@
 // IP addresses and CIDRs as numbers: parsed like Go's netip, and printed in canonical form.
-import { memoize } from '../meta/memoize.ts';
+import { memoize } from '#lib/memoize.ts';
 import ipaddr from 'ipaddr.js';
 
 export interface Ip {

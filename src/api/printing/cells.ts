@@ -1,7 +1,7 @@
 // Table cells that several kinds share (pkg/printers/internalversion).
 import type { PodSpec } from '../generated/core-v1.ts';
 import type { ApiObject } from '../meta/object.ts';
-import { translateTimestampSince } from '../meta/time.ts';
+import { translateTimestampSince } from '#lib/time.ts';
 
 export const none = '<none>';
 export const unset = '<unset>';

@@ -19,7 +19,7 @@ import {
   required,
   type FieldErrors,
 } from '../validation/field-error.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { checkSegment } from '../validation/metadata.ts';
 import { validateLabelSelector } from '../validation/selector.ts';
 

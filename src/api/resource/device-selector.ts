@@ -2,11 +2,11 @@
 // >= 0`.
 import { cel } from '../cel/engine.ts';
 import type { Compiled, Program } from '../cel/environment.ts';
-import { opaqueType } from '../cel/function.ts';
+import { opaqueType } from '#lang/cel/function.ts';
 import { readQuantity } from '../cel/library/quantity.ts';
 import { readSemver } from '../cel/library/semver.ts';
-import { bool, dyn, formatType, mapOf, objectOf, string } from '../cel/types.ts';
-import { BuiltMap, type CelMap, type CelValue, fromJson, typeOfValue } from '../cel/values.ts';
+import { bool, dyn, formatType, mapOf, objectOf, string } from '#lang/cel/types.ts';
+import { BuiltMap, type CelMap, type CelValue, fromJson, typeOfValue } from '#lang/cel/values.ts';
 import type { Device, DeviceAttribute } from '../generated/resource-v1.ts';
 
 const fieldTypes = new Map([

@@ -29,7 +29,7 @@ import { immutableField } from '../validation/metadata.ts';
 import { alternativesOf, maxAlternatives, maxConsumers, maxDevicesPerClaim } from './claims.ts';
 import { invalidGoStruct } from '../core/go-dump.ts';
 import { checkDriver } from '../core/volume-validation.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 
 const maxDevicesPerSlice = 128;
 

@@ -1,6 +1,6 @@
 // Names that the kubelet and the controllers derive from a CSI volume. Source: kubernetes
 // pkg/volume/csi and csi-translation-lib.
-import { sha256Hex } from '../meta/sha256.ts';
+import { sha256Hex } from '#lib/sha256.ts';
 
 export interface CsiVolume {
   readonly driver: string;

@@ -9,7 +9,7 @@ import type {
   VolumeAttachment,
   VolumeAttributesClass,
 } from '../generated/storage-v1.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { isDns1123Subdomain } from '../meta/names.ts';
 import { columns, declareKind, fill } from '../kind.ts';
 import { age, unset } from '../printing/cells.ts';

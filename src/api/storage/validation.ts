@@ -7,7 +7,7 @@ import type {
   StorageClass,
   VolumeAttributesClass,
 } from '../generated/storage-v1.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { isDns1123Subdomain, isQualifiedName } from '../meta/names.ts';
 import { quantityOf } from '../meta/quantity.ts';
 import {

@@ -1,5 +1,5 @@
 // Creates and prints field errors, with the messages of apimachinery/pkg/util/validation/field.
-import { quote } from '../meta/go-text.ts';
+import { quote } from '#lang/go/go-text.ts';
 import type { FieldError } from '../contract.ts';
 import type { Json } from '../meta/object.ts';
 

@@ -1,5 +1,5 @@
 // Validates every object's metadata on create and update (apimachinery/pkg/api/validation).
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import {
   isConfigMapKey,
   isDns1123Subdomain,
@@ -9,7 +9,7 @@ import {
   validateName,
   type NameRule,
 } from '../meta/names.ts';
-import { encodeUtf8 } from '../meta/base64.ts';
+import { encodeUtf8 } from '#lib/base64.ts';
 import type { ObjectMeta, OwnerReference } from '../meta/object.ts';
 import {
   checkNonNegative,

@@ -30,9 +30,9 @@ import type { CSIDriver, CSIStorageCapacity, StorageClass } from '../generated/s
 import type { EndpointSlice } from '../generated/discovery-v1.ts';
 import type { CustomResourceDefinition, JSONSchemaProps } from '../generated/apiextensions-v1.ts';
 import { isKnownFormat } from '../apiextensions/formats.ts';
-import { decodeBase64 } from '../meta/base64.ts';
+import { decodeBase64 } from '#lib/base64.ts';
 import { findKeyPairProblem } from './key-pair.ts';
-import { sameJson } from '../meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { findUnsimulatedFields } from '../limits/find-fields.ts';
 
 /**

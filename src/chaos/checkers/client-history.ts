@@ -1,5 +1,5 @@
 // Compares the responses that the checker client received with the revisions that etcd committed.
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { EtcdEvent } from '#programs/control-plane/etcd/events.ts';
 import type { CheckerClientEvent } from '#programs/outside/checker-client/events.ts';

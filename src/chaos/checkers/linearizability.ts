@@ -1,7 +1,7 @@
 // Checks linearizability: can the operations be ordered, each between its call and its return, so
 // that a single register would give the same responses? Uses Wing & Gong's search with Lowe's
 // memoization, as Porcupine does. Each object is checked separately.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { RegisterAnswer, RegisterCall } from '#programs/outside/checker-client/register.ts';
 
 export interface Operation {

@@ -2,10 +2,10 @@
 // keeps running totals from its own events, so they are compared once the cluster is idle.
 import type { TraceEvent, World } from '#kernel/world.ts';
 import type { RequestedOnNode } from '#programs/control-plane/kube-scheduler/cache.ts';
-import { ReducerContext } from '#scene/history/reducer-context.ts';
-import { StoreReducer } from '#scene/history/reducers/etcd.ts';
-import { KeyStore } from '#scene/history/key-store.ts';
-import { SceneStore } from '#scene/history/scene-store.ts';
+import { ReducerContext } from '#scene/record/reducer-context.ts';
+import { StoreReducer } from '#scene/record/reducers/etcd.ts';
+import { KeyStore } from '#scene/record/key-store.ts';
+import { SceneStore } from '#scene/record/scene-store.ts';
 import { runningProcesses } from './convergence.ts';
 
 /** The part of the scene that draws stored objects. A whole scene would slow every seed down. */

@@ -3,7 +3,7 @@
 // that the checkers catch injected bugs. `--stored` starts each seed from a boot snapshot. It
 // prints failing seeds (all with `--verbose`) and totals, and exits with 1 on a violation. It
 // shrinks the first failing seed and prints a link that opens the page at the violation.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';

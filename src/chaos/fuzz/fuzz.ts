@@ -1,5 +1,5 @@
 // Sends hostile requests to one API server with a small etcd, and checks invariants after each.
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { Json as ApiJson } from '#api/meta/object.ts';
 import { kinds } from '#api/registry.ts';
 import { createRandom } from '#kernel/random.ts';

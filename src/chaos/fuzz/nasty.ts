@@ -1,6 +1,6 @@
 // Values, strings and names that are known to break programs, and seeded ways to corrupt valid
 // input.
-import { isObject } from '#api/meta/patch/values.ts';
+import { isObject } from '#lib/json.ts';
 import type { Random } from '#kernel/host.ts';
 
 export type Json =

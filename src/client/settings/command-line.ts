@@ -1,5 +1,5 @@
 // Validates a component's command line like pflag, with its error messages.
-import { readDuration } from '#api/cel/time.ts';
+import { readDuration } from '#lang/cel/time.ts';
 import { parseIp } from '#api/networking/ip.ts';
 import { parseFlags, parseGoBool, type Flags } from '../flags.ts';
 import { FlagError, scanFlags } from '../scan-flags.ts';

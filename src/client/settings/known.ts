@@ -1,6 +1,6 @@
 // The names of a real binary's flags and configuration keys, and which of them Terrarium simulates
 // (decision 16).
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
 
 /**
  * Both lists are words of the form `name[:type][=value]`. The type is `bool`, `int`, `float`,

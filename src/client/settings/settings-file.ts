@@ -1,8 +1,8 @@
 // Validates a component's configuration file against the keys that the real binary accepts, with
 // the messages of Go's decoder.
-import { readDuration } from '#api/cel/time.ts';
-import { jsonKindOf } from '#api/meta/go-value.ts';
-import { parseSharedYaml } from '#api/yaml/parse-yaml.ts';
+import { readDuration } from '#lang/cel/time.ts';
+import { jsonKindOf } from '#lang/go/go-value.ts';
+import { parseSharedYaml } from '#lang/yaml/parse-yaml.ts';
 import { PlainError } from '#kernel/plain-error.ts';
 import { settingsOf, type KnownFile, type Setting } from './known.ts';
 

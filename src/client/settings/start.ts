@@ -1,8 +1,8 @@
 // Startup code for Kubernetes components. It rejects the settings that the real binary rejects, and
 // reports those that have no effect here.
-import { notSimulated, notSimulatedReason } from '#api/limits/not-simulated.ts';
+import { notSimulated, notSimulatedReason } from '#lib/not-simulated.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import type { ExitCode, Host } from '#kernel/host.ts';
 import { PlainError } from '#kernel/plain-error.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,6 +1,6 @@
 // How a managed cluster's machines differ from kubeadm's, and the hardware interface that the cloud
 // uses to add and remove them.
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import type { SpawnOptions } from '#kernel/host.ts';
 import type { MachineOptions, World } from '#kernel/world.ts';
 import type { DataCenter } from '#programs/cloud/provider/cloud-api.ts';

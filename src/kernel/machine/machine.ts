@@ -409,6 +409,9 @@ export class SimMachine implements Machine, KernelMachine {
   writeFile(path: string, value: unknown): void {
     this.disk.preload(path, value);
   }
+  removeFile(path: string): void {
+    this.disk.remove(path);
+  }
   listFiles(folder: string): readonly string[] {
     return this.disk.list(folder);
   }

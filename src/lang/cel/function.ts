@@ -1,6 +1,6 @@
 // Functions that expressions may call, declared by signatures such as `string.startsWith(string):
 // bool`. Each name has one or more overloads.
-import { append } from '../meta/collections.ts';
+import { append } from '#lib/collections.ts';
 import * as types from './types.ts';
 import type { CelType } from './types.ts';
 import {

@@ -1,5 +1,5 @@
 // Tokenizes an expression according to the grammar in the CEL specification.
-import { encodeUtf8 } from '../meta/base64.ts';
+import { encodeUtf8 } from '#lib/base64.ts';
 import type { Problem } from './problem.ts';
 import { bytes, double, int, string, uint, type CelType } from './types.ts';
 import { Bytes, Uint, type CelValue } from './values.ts';

@@ -81,7 +81,10 @@ const levels: readonly (readonly string[])[] = [
   ['+', '-'],
   ['*', '/', '%'],
 ];
-const maxDepth = 250;
+/** cel-go allows 250 levels, which a worker's stack may not hold. */
+const maxDepth = 100;
+/** A chain such as `a + b + c` is parsed in a loop, but checked and evaluated recursively. */
+const maxChain = 300;
 
 /** Thrown to stop parsing at the first syntax error. */
 class Stop extends Error {}
@@ -107,6 +110,8 @@ class Parser {
   private readonly problems: Problem[];
   private position = 0;
   private depth = 0;
+  /** The operators and selections on the way to the current operand. */
+  private chain = 0;
 
   constructor(tokens: readonly Token[], problems: Problem[]) {
     this.tokens = tokens;
@@ -158,10 +163,16 @@ class Parser {
     this.fail(token, `Syntax error: mismatched input '${token.text}' expecting ${among}`);
   }
 
+  private lengthenChain(): void {
+    if (++this.chain > maxChain)
+      this.fail(this.peek(), `expression recursion limit exceeded: ${maxChain}`);
+  }
+
   private ternary(): Expression {
     if (++this.depth > maxDepth)
       this.fail(this.peek(), `expression recursion limit exceeded: ${maxDepth}`);
 
+    const { chain } = this;
     const condition = this.binary(0);
     const mark = this.accept('?');
     let result = condition;
@@ -180,6 +191,7 @@ class Parser {
     }
 
     this.depth--;
+    this.chain = chain;
     return result;
   }
 
@@ -193,8 +205,11 @@ class Parser {
       const text = token.kind === 'name' && token.text === 'in' ? 'in' : token.kind;
       if (!operators.includes(text)) return left;
       this.next();
+      this.lengthenChain();
 
+      const { chain } = this;
       const right = this.binary(level + 1);
+      this.chain = chain;
       left = {
         kind: 'call',
         at: token.at,
@@ -267,6 +282,7 @@ class Parser {
           fields: this.objectFields(token.kind === '{?'),
         };
       } else return expression;
+      this.lengthenChain();
     }
   }
 

@@ -3,7 +3,7 @@
 import { callEstimate, type Argument } from './estimate-calls.ts';
 import { fixed } from './estimate-range.ts';
 import type { Expression } from './expression.ts';
-import { byteLengthOf } from '../meta/byte-text.ts';
+import { byteLengthOf } from '#lib/byte-text.ts';
 import { Bytes, CelList, isMap, isOpaque, Optional, typeOfValue, type CelValue } from './values.ts';
 
 /**

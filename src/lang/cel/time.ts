@@ -1,6 +1,6 @@
 // CEL timestamps and durations as nanoseconds: parsed and printed like Go, and split into fields in
 // UTC or at a fixed offset. Uses no Date or zone tables.
-import { civilTime, fromCivil } from '../meta/time.ts';
+import { civilTime, fromCivil } from '#lib/time.ts';
 import { CelError } from './values.ts';
 
 const second = 1_000_000_000n;

@@ -1,8 +1,8 @@
 // CEL's run-time values. An int is a bigint and a double a number, so that 1 and 1.0 differ. Lists
 // and maps convert their JSON lazily.
-import type { Json } from '../meta/object.ts';
-import { ascending } from '../meta/order.ts';
-import { set } from '../meta/patch/values.ts';
+import type { Json } from '#lib/json.ts';
+import { ascending } from '#lib/order.ts';
+import { set } from '#lib/json.ts';
 import * as types from './types.ts';
 import type { CelType } from './types.ts';
 

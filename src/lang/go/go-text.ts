@@ -1,6 +1,6 @@
 // Formats small strings like Go's fmt and net/url.
 import { goNumber } from './go-value.ts';
-import { ascending } from './order.ts';
+import { ascending } from '#lib/order.ts';
 
 /**
  * The spaces, controls and format characters that text from a web page may have. They're listed,

@@ -1,6 +1,12 @@
 // JSON syntax errors, worded like Go's encoding/json and identical in every JavaScript engine.
 
 /**
+ * Lower than encoding/json's 10,000, because the code here is recursive. It leaves room for a list
+ * and managed fields around the deepest YAML.
+ */
+export const maxDepth = 256;
+
+/**
  * Returns an error such as `invalid character 'x' looking for beginning of value`, or '' if the
  * JSON is valid.
  */
@@ -23,6 +29,7 @@ class Found extends Error {}
 
 class Scan {
   at = 0;
+  private depth = 0;
   private readonly text: string;
   constructor(text: string) {
     this.text = text;
@@ -41,9 +48,12 @@ class Scan {
 
   value(): void {
     const letter = this.text[this.at] ?? '';
-    if (letter === '{') this.object();
-    else if (letter === '[') this.array();
-    else if (letter === '"') this.string();
+    if (letter === '{' || letter === '[') {
+      if (++this.depth > maxDepth) throw new Found('exceeded max depth');
+      if (letter === '{') this.object();
+      else this.array();
+      this.depth--;
+    } else if (letter === '"') this.string();
     else if (letter === 't') this.literal('true');
     else if (letter === 'f') this.literal('false');
     else if (letter === 'n') this.literal('null');

@@ -10,9 +10,9 @@ describe('parseJson', () => {
   });
 
   it('refuses what nests too deeply, in objects and lists', () => {
-    expect(() => parseJson(nested(1001))).toThrow('exceeded max depth');
+    expect(() => parseJson(nested(257))).toThrow('exceeded max depth');
     expect(() => parseJson('['.repeat(100_000))).toThrow('exceeded max depth');
-    expect(parseJson(nested(1000))).toBeInstanceOf(Object);
+    expect(parseJson(nested(256))).toBeInstanceOf(Object);
   });
 
   it('ignores brackets in strings, and does not add up siblings', () => {

@@ -1,19 +1,16 @@
 // Parses untrusted JSON like Go's decoder. Rejects deep nesting, so that later code cannot overflow
 // the stack.
-import { jsonProblem } from './json-problem.ts';
+import { jsonProblem, maxDepth } from './json-problem.ts';
 
-/**
- * Lower than encoding/json's 10,000, because the code here is recursive. No real object nests this
- * deeply.
- */
-const maxDepth = 1000;
+export class JsonTooDeep extends Error {}
 
-/** Throws a SyntaxError with the message of Go's parser, or an Error "exceeded max depth". */
+/** Throws a SyntaxError with the message of Go's parser, or JsonTooDeep. */
 export function parseJson(
   text: string,
   reviver?: (name: string, value: unknown) => unknown,
 ): unknown {
-  if (text.length > maxDepth && depthOf(text) > maxDepth) throw new Error('exceeded max depth');
+  if (text.length > maxDepth && depthOf(text) > maxDepth)
+    throw new JsonTooDeep('exceeded max depth');
   try {
     return JSON.parse(text, reviver) as unknown;
   } catch (error) {

@@ -1,7 +1,7 @@
 // Go's fmt package, for template values.
-import { encodeUtf8 } from '../meta/base64.ts';
-import { quote } from '../meta/go-text.ts';
-import { goFloat } from '../meta/go-value.ts';
+import { encodeUtf8 } from '#lib/base64.ts';
+import { quote } from '../go/go-text.ts';
+import { goFloat } from '../go/go-value.ts';
 import { goType, isDict, isList, isNil, sortedEntries, Struct, type Value } from './values.ts';
 
 /** `%v` */

@@ -1,6 +1,6 @@
 // Go templates' built-in functions, except `and` and `or`, which the engine evaluates lazily.
-import { byteLengthOf } from '../meta/byte-text.ts';
-import { queryEscape } from '../meta/go-text.ts';
+import { byteLengthOf } from '#lib/byte-text.ts';
+import { queryEscape } from '../go/go-text.ts';
 import { show, sprint, sprintf } from './format.ts';
 import {
   CallError,

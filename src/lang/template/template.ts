@@ -1,5 +1,6 @@
 // Go's text/template, for `kubectl -o go-template` and Helm: an executable set of named templates.
-import { notSimulated } from '../limits/not-simulated.ts';
+import { isOverflow } from '#lib/stack-overflow.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { show } from './format.ts';
 import { builtins } from './functions.ts';
 import {
@@ -417,7 +418,7 @@ class Execution {
       if (typeof result !== 'string' || result.length <= templateLimits.length) return result;
     } catch (error) {
       // JavaScript throws this for a string that is too long, and for a map that contains itself.
-      if (!(error instanceof RangeError)) throw error;
+      if (!isOverflow(error)) throw error;
     }
 
     return this.fail(span, notSimulated('a value of this size'));

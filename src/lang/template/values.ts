@@ -1,5 +1,5 @@
 // The values that templates work on, and the typed functions that they call.
-import { ascending } from '../meta/order.ts';
+import { ascending } from '#lib/order.ts';
 
 /**
  * A `bigint` is any of Go's integers and a `number` is a float64. `null` is a nil inside a map or

@@ -1,7 +1,8 @@
 // Parses YAML, with go-yaml's error messages and the position of every node (for editors).
-import { memoize } from '../meta/memoize.ts';
-import { set } from '../meta/patch/values.ts';
-import { resolveScalar } from './resolve.ts';
+import { decodeBase64 } from '#lib/base64.ts';
+import { memoize } from '#lib/memoize.ts';
+import { set } from '#lib/json.ts';
+import { resolveScalar, tagOf, type Scalar } from './resolve.ts';
 import { Scanner } from './scanner.ts';
 import { YamlError, type ScalarStyle, type Token, type Mark } from './token.ts';
 
@@ -31,9 +32,17 @@ export type YamlNode =
 
 export { YamlError } from './token.ts';
 
-/** Less than go-yaml's 10,000, because JavaScript's stack is smaller. */
-const maxDepth = 1000;
-const tooDeep = 'exceeded max depth of 10000';
+/**
+ * Far less than go-yaml's 10,000, because a worker's stack is small, and all that reads an object is
+ * recursive. The deepest CRDs have about 40 levels.
+ */
+const maxDepth = 200;
+const tooDeep = `exceeded max depth of ${maxDepth}`;
+const controlCharacter = /[\0-\x08\v\f\x0e-\x1f\x7f-\x84\x86-\x9f\ufffe\uffff]/;
+
+/** An error for which go-yaml prints no line. An editor still needs its place. */
+const unplaced = (problem: string, mark: Mark, prefix = 'yaml: '): YamlError =>
+  new YamlError(problem, mark, false, prefix + problem);
 
 class Parser {
   private readonly scanner: Scanner;
@@ -43,21 +52,29 @@ class Parser {
 
   constructor(text: string) {
     this.scanner = new Scanner(text);
+
+    const index = text.search(controlCharacter);
+    if (index < 0) return;
+
+    const lines = text.slice(0, index).split('\n');
+    const mark = { index, line: lines.length - 1, column: lines.at(-1)?.length ?? 0 };
+    throw unplaced('control characters are not allowed', mark);
   }
 
   private fail(problem: string, token: Token): never {
     throw new YamlError(problem, token.start, false);
   }
 
-  /** All documents of the stream. */
-  documents(): YamlNode[] {
+  /** The documents of the stream. What follows the last of `limit` isn't read. */
+  documents(limit = Infinity): YamlNode[] {
     this.scanner.next();
 
     const found: YamlNode[] = [];
     for (;;) {
-      while (this.scanner.peek().type === 'document-end') this.scanner.next();
+      while (found.length < limit && this.scanner.peek().type === 'document-end')
+        this.scanner.next();
       let token = this.scanner.peek();
-      if (token.type === 'stream-end') return found;
+      if (token.type === 'stream-end' || found.length === limit) return found;
       this.anchors = new Map();
       this.hasAliases = false;
 
@@ -324,9 +341,9 @@ export type YamlValue =
   | YamlValue[]
   | { [key: string]: YamlValue };
 
-/** Converts a node to JSON like sigs.k8s.io/yaml. Later duplicates win. */
+/** Converts a node to JSON like sigs.k8s.io/yaml. A later key wins, even if `<<` brings it. */
 export function toValue(node: YamlNode): YamlValue {
-  if (node.kind === 'scalar') return toScalar(node.text, node.style, node.tag);
+  if (node.kind === 'scalar') return toScalar(node);
   if (node.kind === 'sequence') return node.items.map(toValue);
 
   const value: { [key: string]: YamlValue } = {};
@@ -338,13 +355,11 @@ export function toValue(node: YamlNode): YamlValue {
       for (const each of merged) {
         const other = toValue(each);
         if (other === null || typeof other !== 'object' || Array.isArray(other))
-          throw new YamlError(
+          throw unplaced(
             'map merge requires map or sequence of maps as the value',
-            { index: 0, line: 0, column: 0 },
-            false,
+            entry.key.start,
           );
-        for (const [key, inner] of Object.entries(other))
-          if (!Object.hasOwn(value, key)) set(value, key, inner);
+        for (const [key, inner] of Object.entries(other)) set(value, key, inner);
       }
 
       continue;
@@ -407,16 +422,30 @@ function rejectAliasBomb(root: YamlNode): void {
 export function keyText(node: YamlNode): string {
   if (node.kind !== 'scalar') throw new YamlError('invalid map key', node.start, false);
 
-  const value = toScalar(node.text, node.style, node.tag);
+  const value = toScalar(node);
   return value === null ? 'null' : String(value);
 }
 
-function toScalar(text: string, style: ScalarStyle, tag: string): string | number | boolean | null {
-  if (tag === '!!str' || tag === '!') return text;
-  if (tag === '!!int' || tag === '!!float' || tag === '!!bool' || tag === '!!null')
-    return resolveScalar(text);
-  if (style !== 'plain') return text;
-  return resolveScalar(text);
+function toScalar(node: YamlNode & { readonly kind: 'scalar' }): Scalar {
+  const { text, start } = node;
+  const tag = node.tag && node.tag.replace(/^!<tag:yaml\.org,2002:(\w+)>$/, '!!$1');
+  if (tag === '!!binary') {
+    const decoded = decodeBase64(text.replace(/[\r\n]/g, ''));
+    if (decoded === undefined) throw unplaced('!!binary value contains invalid base64 data', start);
+    return decoded;
+  }
+
+  if (tag === '' ? node.style !== 'plain' : !/^!!(int|float|bool|null)$/.test(tag)) return text;
+
+  const value = resolveScalar(text);
+  if (typeof value === 'number' && !Number.isFinite(value)) {
+    const name = String(value).replace('Infinity', value > 0 ? '+Inf' : 'Inf');
+    throw unplaced(`unsupported value: ${name}`, start, 'json: ');
+  }
+
+  if (tag === '' || tag === tagOf(value) || (tag === '!!float' && typeof value === 'number'))
+    return value;
+  throw unplaced(`cannot decode ${tagOf(value)} \`${text}\` as a ${tag}`, start);
 }
 
 /**
@@ -426,6 +455,10 @@ function toScalar(text: string, style: ScalarStyle, tag: string): string | numbe
 export function parseYamlNodes(text: string): YamlNode[] {
   return new Parser(text).documents();
 }
+
+/** The first document. As in go-yaml, whatever follows it is ignored. Throws YamlError. */
+export const parseFirstNode = (text: string): YamlNode | undefined =>
+  new Parser(text).documents(1)[0];
 
 /** The first document as a value (null when there is none). Throws YamlError. */
 export function parseYaml(text: string): YamlValue {

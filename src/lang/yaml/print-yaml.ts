@@ -1,6 +1,6 @@
 // Writes a JSON value as sigs.k8s.io/yaml does: sorted keys, unindented sequences, quotes only
 // where go-yaml puts them.
-import { goNumber } from '../meta/go-value.ts';
+import { goNumber } from '../go/go-value.ts';
 import { isBase60, resolveScalar } from './resolve.ts';
 
 export function printYaml(value: unknown): string {

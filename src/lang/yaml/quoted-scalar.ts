@@ -92,14 +92,14 @@ function readEscape(cursor: TextCursor): string {
     '"': '"',
     "'": "'",
     '\\': '\\',
-    '/': '/',
     N: '\u0085',
     _: '\u00a0',
     L: '\u2028',
     P: '\u2029',
   };
   const c = cursor.at(1);
-  const plain = simple[c];
+  // go-yaml lacks JSON's `\/`, but the tools pass JSON to another parser.
+  const plain = c === '/' && /^\s*[[{"]/.test(cursor.text) ? c : simple[c];
   if (plain !== undefined) {
     cursor.skip(2);
     return plain;

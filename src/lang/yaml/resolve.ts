@@ -33,8 +33,13 @@ export function resolveScalar(text: string): Scalar {
     return based[1] === '-' ? -value : value;
   }
 
-  if (float.test(plain)) return Number(plain);
-  return text;
+  return float.test(plain) && Number.isFinite(Number(plain)) ? Number(plain) : text;
+}
+
+export function tagOf(value: Scalar): string {
+  if (typeof value === 'number') return Number.isInteger(value) ? '!!int' : '!!float';
+  if (typeof value === 'boolean') return '!!bool';
+  return value === null ? '!!null' : '!!str';
 }
 
 /** go-yaml reads sexagesimal numbers as strings, but quotes them for YAML 1.1 parsers. */

@@ -391,15 +391,13 @@ export class Scanner extends TextCursor {
     this.push('scalar', start, readQuoted(this, style), style);
   }
 
-  /** `a:b` is one scalar even inside a flow collection, as in go-yaml. */
+  /** `a:b` is one scalar even inside a flow collection, and `a?b` isn't, as in go-yaml. */
   private endsPlainWord(): boolean {
     if (this.isBlankOrEnd()) return true;
 
     const character = this.at();
-    const isInFlow = this.flowLevel > 0;
-    if (character === ':')
-      return this.isBlankOrEnd(1) || (isInFlow && ',?[]{}'.includes(this.at(1)));
-    return isInFlow && (',[]{}'.includes(character) || (character === '?' && this.isBlankOrEnd(1)));
+    if (character === ':') return this.isBlankOrEnd(1);
+    return this.flowLevel > 0 && ',?[]{}'.includes(character);
   }
 
   private fetchPlain(): void {

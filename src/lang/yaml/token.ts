@@ -12,11 +12,11 @@ export class YamlError extends Error {
   readonly mark: Mark;
   /**
    * Prints the line number like go-yaml: zero-based for the parser, one-based for the scanner, and
-   * omitted if it's 0.
+   * omitted if it's 0. `message` replaces all that.
    */
-  constructor(problem: string, mark: Mark, isScanner: boolean) {
+  constructor(problem: string, mark: Mark, isScanner: boolean, message?: string) {
     const line = isScanner && mark.line > 0 ? mark.line + 1 : mark.line;
-    super(`yaml: ${line === 0 ? '' : `line ${line}: `}${problem}`);
+    super(message ?? `yaml: ${line === 0 ? '' : `line ${line}: `}${problem}`);
     this.problem = problem;
     this.mark = mark;
   }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { readDocuments } from './documents.ts';
 import { duplicateKeysProblem } from './duplicate-keys.ts';
 import { parseYaml, parseYamlNodes, splitDocuments, tryParseYaml } from './parse-yaml.ts';
 import { printYaml } from './print-yaml.ts';
@@ -67,7 +68,7 @@ describe('an alias bomb', () => {
    */
   const deepening = Array.from({ length: 30 }, (_, at) => {
     const inner = at === 0 ? '1' : `*a${at - 1}`;
-    return `- &a${at} ${'['.repeat(900)}${inner}${']'.repeat(900)}\n`;
+    return `- &a${at} ${'['.repeat(190)}${inner}${']'.repeat(190)}\n`;
   }).join('');
   const readers = { parseYaml, parseYamlNodes, duplicateKeysProblem };
 
@@ -77,7 +78,7 @@ describe('an alias bomb', () => {
     expect(() => read(`a: 1\n---\n${doubling(40)}`)).toThrow(
       'yaml: document contains excessive aliasing',
     );
-    expect(() => read(deepening)).toThrow('yaml: exceeded max depth of 10000');
+    expect(() => read(deepening)).toThrow('yaml: exceeded max depth of 200');
   });
 
   it('is distinguished from ordinary use of aliases', () => {
@@ -121,4 +122,29 @@ describe('YAML as kubectl prints it', () => {
     expect(printYaml(value)).toBe(text);
     expect(parseYaml(text)).toEqual(value);
   });
+});
+
+// Each value and error is that of kubectl 1.36.
+describe('a stream of documents', () => {
+  const read = (text: string) => [...readDocuments(text)];
+
+  it.each([
+    ['{k: own, <<: {k: base}}', { k: 'base' }],
+    ['{<<: {k: base}, k: own}', { k: 'own' }],
+    ['{<<: {k: a}, <<: {k: b}}', { k: 'b' }],
+    ['{<<: [{k: a}, {k: b, l: b}]}', { k: 'a', l: 'b' }],
+    ['[!!binary aGVsbG8=, !foo 1, !!float 1, 1e400]', ['hello', '1', 1, '1e400']],
+    ['{a: b:}', { a: 'b:' }],
+    ['a: |\n  no last newline', { a: 'no last newline\n' }],
+    ['a: 1\n...\nb: 2\n', { a: 1 }],
+  ])('reads %j', (text, value) => expect(read(text)).toEqual([value]));
+
+  it.each([
+    ['a: .inf', 'json: unsupported value: +Inf'],
+    ['a: !!int 1.5', 'yaml: cannot decode !!float `1.5` as a !!int'],
+    ['a: "\\/"', 'yaml: found unknown escape character'],
+    ['a: \x1b[0m', 'yaml: control characters are not allowed'],
+    ['a: {url: /b?c=1}', "yaml: did not find expected ',' or '}'"],
+    ['a: 1\n--- b: 2', 'invalid Yaml document separator: b: 2'],
+  ])('refuses %j', (text, message) => expect(() => read(text)).toThrow(message));
 });

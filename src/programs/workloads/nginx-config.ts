@@ -1,6 +1,6 @@
 // Parses nginx's configuration into a tree of directives, and finds the server and the location for
 // a request.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Disk } from '#kernel/host.ts';
 import { type ListenAddress, loopbackOf } from '#images/listening-ports.ts';
 import { documentRoot, mainFile, nginxFiles, siteFile } from '#images/nginx-files.ts';

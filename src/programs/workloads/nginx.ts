@@ -1,8 +1,8 @@
 // nginx as in its official image. It honors the directives listen, server_name, location, root,
 // index, try_files, return, proxy_pass and upstream, and reports the others that it ignores.
 import { lacksChown } from '#api/core/capabilities.ts';
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { formatTime } from '#lib/time.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http/http.ts';
 import { serveApp } from '#images/http-app.ts';

@@ -1,5 +1,5 @@
 // Reads the arguments of script commands: size limits and configuration changes.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { ConfChangeEntry } from '../confchange/conf-change.ts';
 import type { Entry } from '../message.ts';
 import type { Player } from './player.ts';

@@ -1,6 +1,6 @@
 // The stub resolver that every program uses: /etc/hosts, then the name servers in /etc/resolv.conf,
 // with search domains, ndots, timeouts and retries.
-import { memoize } from '#api/meta/memoize.ts';
+import { memoize } from '#lib/memoize.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { DnsAnswer, DnsQuery, LookupFailedEvent } from './dns.ts';

@@ -1,7 +1,7 @@
 // The name servers, search domains and options of a pod's resolv.conf. Source: kubernetes
 // pkg/kubelet/network/dns.
 import type { Pod } from '#api/generated/core-v1.ts';
-import { shared } from '#api/meta/memoize.ts';
+import { shared } from '#lib/memoize.ts';
 import type { PodSandboxConfig } from '../node/cri.ts';
 
 const maxServers = 3;

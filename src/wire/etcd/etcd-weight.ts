@@ -1,6 +1,6 @@
 // Computes a value's size and checksum. Values are immutable, so all members share the recent
 // results.
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
 
 const table = new Uint32Array(256);
 for (let i = 0; i < 256; i++) {

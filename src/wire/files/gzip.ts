@@ -1,8 +1,8 @@
 // gzip, for chart archives, Helm releases and `tar -z`. Contents are passed as byte text
-// (api/meta/byte-text.ts).
+// (lib/byte-text.ts).
 import { Gunzip, gzipSync } from 'fflate';
-import { bytesOfText, textOfBytes } from '#api/meta/byte-text.ts';
-import { pushInSlices } from '#api/meta/push-in-slices.ts';
+import { bytesOfText, textOfBytes } from '#lib/byte-text.ts';
+import { pushInSlices } from '#lib/push-in-slices.ts';
 
 const maxBytes = 64 * 1024 * 1024;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { byteLengthOf } from '#api/meta/byte-text.ts';
+import { byteLengthOf } from '#lib/byte-text.ts';
 import { readArchive, writeArchive } from './tar.ts';
 
 describe('an archive', () => {

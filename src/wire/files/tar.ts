@@ -1,7 +1,7 @@
 // Tar archives, for `kubectl cp` and tar in containers. The format is POSIX ustar, and the reader
 // also supports pax and GNU long names. Contents are passed as byte text, so that an archive can
-// hold arbitrary bytes (api/meta/byte-text.ts).
-import { byteLengthOf, indexAfterBytes } from '#api/meta/byte-text.ts';
+// hold arbitrary bytes (lib/byte-text.ts).
+import { byteLengthOf, indexAfterBytes } from '#lib/byte-text.ts';
 
 const blockBytes = 512;
 

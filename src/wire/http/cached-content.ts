@@ -1,5 +1,5 @@
 // HTTP caching: ETags, conditional requests and content-addressed URLs.
-import { civilTime, formatTime, fromCivil, rfc1123 } from '#api/meta/time.ts';
+import { civilTime, formatTime, fromCivil, rfc1123 } from '#lib/time.ts';
 import type { HttpRequest, HttpResponse } from './http.ts';
 import { digest } from '../security/tls-handshake.ts';
 

@@ -1,6 +1,6 @@
 // Sends HTTP requests, multiplexed over one connection per target. The connection is dialed on
 // first use and redialed if it's lost.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type {
   Connection,

@@ -1,6 +1,6 @@
 // Container image names, normalized the way docker and containerd do it: `nginx` is
 // `docker.io/library/nginx:latest`.
-import { memoize } from '#api/meta/memoize.ts';
+import { memoize } from '#lib/memoize.ts';
 
 export interface ImageName {
   /** `docker.io` */

@@ -1,7 +1,7 @@
 // The Container Runtime Interface (from the kubelet to the runtime's socket; see runtimes.ts), sent
 // as HTTP requests such as `POST /runtime.v1.RuntimeService/RunPodSandbox` with these bodies. Names
 // follow cri-api v1, trimmed to what we use.
-import { formatNanoTime } from '#api/meta/time.ts';
+import { formatNanoTime } from '#lib/time.ts';
 
 export interface PodSandboxConfig {
   readonly metadata: {

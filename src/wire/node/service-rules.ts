@@ -1,7 +1,7 @@
 // A node's Service rules, as printed by each kube-proxy mode's tools: iptables-save, ipvsadm -Ln,
 // nft list.
 import type { NatService } from '#kernel/host.ts';
-import { sha256Hex } from '#api/meta/sha256.ts';
+import { sha256Hex } from '#lib/sha256.ts';
 
 /**
  * `podAddresses` are the addresses of the node's own pods. The output is abridged: it omits

@@ -1,6 +1,6 @@
 // Password hashes for htpasswd files. Source: Apache's "Password Formats".
 import { md5, sha1 } from '@noble/hashes/legacy.js';
-import { encodeBase64Bytes, encodeUtf8 } from '#api/meta/base64.ts';
+import { encodeBase64Bytes, encodeUtf8 } from '#lib/base64.ts';
 
 export const saltAlphabet = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 

@@ -1,7 +1,7 @@
 // Service account tokens: shaped like JSON Web Tokens, signed by the key of
 // --service-account-signing-key-file. Bound tokens expire with time or with their object; legacy
 // tokens are valid as long as their Secret exists.
-import { decodeBase64Url, encodeBase64Url } from '#api/meta/base64.ts';
+import { decodeBase64Url, encodeBase64Url } from '#lib/base64.ts';
 import { publicKeyOf, sign, verifySignature } from './tls-handshake.ts';
 
 export interface BoundObject {

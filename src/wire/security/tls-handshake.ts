@@ -2,10 +2,10 @@
 // passes it through. Also issues certificates and stores them as PEM text. The cryptography is
 // simulated: signing needs the private key, and verifying needs the CA's public key.
 import { hashBasis, mixHash } from '#kernel/hash.ts';
-import { memoize } from '#api/meta/memoize.ts';
-import { decodeBase64, encodeBase64 } from '#api/meta/base64.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { memoize } from '#lib/memoize.ts';
+import { decodeBase64, encodeBase64 } from '#lib/base64.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { formatTime } from '#lib/time.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Connection, Host, Random } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

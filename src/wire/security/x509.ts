@@ -4,10 +4,10 @@
 // verified.
 import curves from './curves.deferred.ts';
 import { hexToBytes } from '@noble/hashes/utils.js';
-import { decodeBase64Bytes, decodeUtf8 } from '#api/meta/base64.ts';
+import { decodeBase64Bytes, decodeUtf8 } from '#lib/base64.ts';
 import { derOid, derParts, derTag, readDer, type DerValue } from '#api/meta/der.ts';
-import { sha256HexOf } from '#api/meta/sha256.ts';
-import { fromCivil } from '#api/meta/time.ts';
+import { sha256HexOf } from '#lib/sha256.ts';
+import { fromCivil } from '#lib/time.ts';
 import type { Certificate } from './tls.ts';
 
 /**

@@ -1,8 +1,8 @@
 // CEL's `authorizer`, which lets expressions check the requester's permissions
 // (k8s.io/apiserver/pkg/cel/library/authz).
-import { declare, opaqueType, type Library } from '../function.ts';
-import type { CelType } from '../types.ts';
-import { CelError, type OpaqueValue } from '../values.ts';
+import { declare, opaqueType, type Library } from '#lang/cel/function.ts';
+import type { CelType } from '#lang/cel/types.ts';
+import { CelError, type OpaqueValue } from '#lang/cel/values.ts';
 
 /** An authorization check: a verb on a resource or path. */
 export interface Question {

@@ -1,5 +1,5 @@
 // Named formats in expressions: `!format.dns1123Label().validate(self.name).hasValue()`.
-import { decodeBase64Bytes } from '../../meta/base64.ts';
+import { decodeBase64Bytes } from '#lib/base64.ts';
 import {
   isDns1035Label,
   isDns1123Label,
@@ -8,10 +8,10 @@ import {
   isValidLabelValue,
   validateName,
 } from '../../meta/names.ts';
-import { declare, opaqueType, type Library } from '../function.ts';
-import { parseTimestamp } from '../time.ts';
-import { parseUrl } from '../url.ts';
-import { CelError, CelList, none, Optional, type OpaqueValue } from '../values.ts';
+import { declare, opaqueType, type Library } from '#lang/cel/function.ts';
+import { parseTimestamp } from '#lang/cel/time.ts';
+import { parseUrl } from '#lang/cel/url.ts';
+import { CelError, CelList, none, Optional, type OpaqueValue } from '#lang/cel/values.ts';
 
 const type = opaqueType('kubernetes.NamedFormat');
 type Check = (text: string) => readonly string[];

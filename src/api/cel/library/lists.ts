@@ -1,5 +1,5 @@
 // List and set functions from Kubernetes' list library and CEL's extensions.
-import { declare, type Library } from '../function.ts';
+import { declare, type Library } from '#lang/cel/function.ts';
 import {
   CelError,
   CelList,
@@ -10,7 +10,7 @@ import {
   Uint,
   type CelValue,
   typeOfValue,
-} from '../values.ts';
+} from '#lang/cel/values.ts';
 
 function order(a: CelValue, b: CelValue): number {
   const result = compare(a, b);

@@ -1,9 +1,9 @@
 // Addresses, CIDRs and URLs in expressions: `ip("10.0.0.1").family()`,
 // `cidr("10.0.0.0/8").containsIP("10.1.2.3")`, `url("https://a/b").getHost()`.
-import { declare, opaqueType, type Library } from '../function.ts';
-import { BuiltMap, CelError, CelList, type OpaqueValue } from '../values.ts';
+import { declare, opaqueType, type Library } from '#lang/cel/function.ts';
+import { BuiltMap, CelError, CelList, type OpaqueValue } from '#lang/cel/values.ts';
 import { formatIp, maskIp, parseCidr, parseIp, type Cidr, type Ip } from '../../networking/ip.ts';
-import { parseUrl, type Url } from '../url.ts';
+import { parseUrl, type Url } from '#lang/cel/url.ts';
 
 const ipType = opaqueType('net.IP');
 const cidrType = opaqueType('net.CIDR');

@@ -7,8 +7,8 @@ import {
   subtractQuantity,
   type Quantity,
 } from '../../meta/quantity.ts';
-import { declare, opaqueType, type Library } from '../function.ts';
-import { CelError, type OpaqueValue } from '../values.ts';
+import { declare, opaqueType, type Library } from '#lang/cel/function.ts';
+import { CelError, type OpaqueValue } from '#lang/cel/values.ts';
 
 const type = opaqueType('kubernetes.Quantity');
 const giga = 1_000_000_000n;

@@ -1,7 +1,7 @@
 // Semantic versions in expressions: `semver("1.2.3").isLessThan(semver("2.0.0-rc.1"))`.
-import { ascending } from '../../meta/order.ts';
-import { declare, opaqueType, type Library } from '../function.ts';
-import { CelError, type OpaqueValue } from '../values.ts';
+import { ascending } from '#lib/order.ts';
+import { declare, opaqueType, type Library } from '#lang/cel/function.ts';
+import { CelError, type OpaqueValue } from '#lang/cel/values.ts';
 
 const type = opaqueType('kubernetes.Semver');
 

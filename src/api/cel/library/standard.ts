@@ -1,9 +1,9 @@
 // The functions and operators in every CEL environment: arithmetic, conversions, strings, times,
 // sizes, optionals.
-import { decodeUtf8, encodeUtf8 } from '../../meta/base64.ts';
-import { compileRegex } from '../../regex/regex.ts';
-import { declare, type Library } from '../function.ts';
-import { runtimeTypeName } from '../types.ts';
+import { decodeUtf8, encodeUtf8 } from '#lib/base64.ts';
+import { compileRegex } from '#lang/regex/regex.ts';
+import { declare, type Library } from '#lang/cel/function.ts';
+import { runtimeTypeName } from '#lang/cel/types.ts';
 import {
   formatDuration,
   formatTimestamp,
@@ -11,7 +11,7 @@ import {
   parseTimestamp,
   timePart,
   type TimePart,
-} from '../time.ts';
+} from '#lang/cel/time.ts';
 import {
   Bytes,
   CelError,
@@ -29,7 +29,7 @@ import {
   Uint,
   type CelMap,
   type CelValue,
-} from '../values.ts';
+} from '#lang/cel/values.ts';
 
 const maxInt = (1n << 63n) - 1n;
 const minInt = -(1n << 63n);

@@ -1,8 +1,8 @@
 // String functions, as CEL's strings extension and Kubernetes' regex library have them. Positions
 // count characters (code points).
-import { compileRegex, type Regex } from '../../regex/regex.ts';
-import { declare, type Library } from '../function.ts';
-import { formatType } from '../types.ts';
+import { compileRegex, type Regex } from '#lang/regex/regex.ts';
+import { declare, type Library } from '#lang/cel/function.ts';
+import { formatType } from '#lang/cel/types.ts';
 import {
   Bytes,
   CelError,
@@ -14,8 +14,8 @@ import {
   typeOfValue,
   Uint,
   type CelValue,
-} from '../values.ts';
-import { formatDuration, formatTimestamp } from '../time.ts';
+} from '#lang/cel/values.ts';
+import { formatDuration, formatTimestamp } from '#lang/cel/time.ts';
 import { formatDouble, typeName } from './standard.ts';
 
 const letters = (text: string): string[] => [...text];

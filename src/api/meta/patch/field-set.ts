@@ -1,8 +1,8 @@
 // Field sets as stored in managedFields: a trie of path elements, serialized as FieldsV1. Modeled
 // on sigs.k8s.io/structured-merge-diff.
 import type { Json } from '../object.ts';
-import { ascending } from '../order.ts';
-import { get, isObject, type JsonObject } from './values.ts';
+import { ascending } from '#lib/order.ts';
+import { get, isObject, type JsonObject } from '#lib/json.ts';
 
 /**
  * `f:name` is a field, `k:{"name":"x"}` identifies an item by its keys, and `v:"x"` by its value.

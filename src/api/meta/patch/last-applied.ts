@@ -1,12 +1,12 @@
 // Migration from client-side to server-side apply: kubectl owns the fields in the last-applied
 // annotation, and the annotation is kept current.
-import { canonicalText } from '../hash.ts';
+import { canonicalText } from '#lib/hash.ts';
 import type { ApiObject, Json } from '../object.ts';
 import { lastAppliedAnnotation } from '../well-known.ts';
 import { FieldSet } from './field-set.ts';
 import type { PatchSchema } from './schema.ts';
 import { changedFields, fieldsOf, removedFields } from './typed.ts';
-import { isObject } from './values.ts';
+import { isObject } from '#lib/json.ts';
 
 function parsed(text: string): Json | undefined {
   try {

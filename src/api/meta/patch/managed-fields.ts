@@ -1,12 +1,12 @@
 // Field ownership: server-side apply with conflicts and force, and ownership tracking for all other
 // writes.
 import type { ApiObject, Json, ManagedFieldsEntry } from '../object.ts';
-import { ascending } from '../order.ts';
+import { ascending } from '#lib/order.ts';
 import { FieldSet, parseFields, pathText, printFields } from './field-set.ts';
 import { appliedBefore } from './last-applied.ts';
 import type { PatchSchema } from './schema.ts';
 import { changedFields, fieldsOf, mergeTyped, removedFields, removeFields } from './typed.ts';
-import { equal, type JsonObject } from './values.ts';
+import { equal, type JsonObject } from '#lib/json.ts';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 

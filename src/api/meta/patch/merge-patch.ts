@@ -1,6 +1,6 @@
 // JSON merge patch (RFC 7386).
 import type { Json } from '../object.ts';
-import { get, isObject, set, type MutableObject } from './values.ts';
+import { get, isObject, set, type MutableObject } from '#lib/json.ts';
 
 export function applyMergePatch(target: Json | undefined, patch: Json): Json {
   if (!isObject(patch)) return patch;

@@ -8,7 +8,7 @@ import type { PatchSchema } from './schema.ts';
 import { applyStrategicPatch, createThreeWayStrategicPatch } from './strategic.ts';
 import { parseFields, pathText, printFields } from './field-set.ts';
 import { fieldsOf } from './typed.ts';
-import type { JsonObject } from './values.ts';
+import type { JsonObject } from '#lib/json.ts';
 
 function schema(fields: Record<string, PatchSchema>, more: Partial<PatchSchema> = {}): PatchSchema {
   return {

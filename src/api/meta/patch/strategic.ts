@@ -1,7 +1,7 @@
 // Strategic merge patch: a merge patch that uses the schema to decide which lists to merge, and by
 // which key. Modeled on k8s.io/apimachinery/pkg/util/strategicpatch.
-import { goValue } from '../go-value.ts';
-import { merged } from '../merged.ts';
+import { goValue } from '#lang/go/go-value.ts';
+import { merged } from '#lib/merged.ts';
 import type { Json } from '../object.ts';
 import type { PatchSchema } from './schema.ts';
 import {
@@ -12,7 +12,7 @@ import {
   set,
   type JsonObject,
   type MutableObject,
-} from './values.ts';
+} from '#lib/json.ts';
 
 const patchDirective = '$patch';
 const retainKeysDirective = '$retainKeys';

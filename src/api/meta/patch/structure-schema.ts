@@ -1,5 +1,5 @@
 // Adapts the structure of built-in kinds to a patch schema.
-import { definedFields, omitEmpty } from '../defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import { definitionOf, patchStrategiesOf } from '../structure.ts';
 import type { PatchSchema } from './schema.ts';
 import type { Definition, Field, Shape } from '../definition.ts';

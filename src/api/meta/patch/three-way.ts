@@ -2,7 +2,7 @@
 // known, or else a JSON merge patch (custom resources).
 import type { PatchSchema } from './schema.ts';
 import { createThreeWayStrategicPatch } from './strategic.ts';
-import { equal, get, isObject, set, type JsonObject, type MutableObject } from './values.ts';
+import { equal, get, isObject, set, type JsonObject, type MutableObject } from '#lib/json.ts';
 
 export interface ThreeWayPatch {
   readonly type: 'application/strategic-merge-patch+json' | 'application/merge-patch+json';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { JsonObject } from './values.ts';
+import type { JsonObject } from '#lib/json.ts';
 import { patchSchemaOf } from './structure-schema.ts';
 import { typedProblems, typedProblemText } from './typed-check.ts';
 

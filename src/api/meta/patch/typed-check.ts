@@ -1,9 +1,9 @@
 // Validates an applied object before the merge: unknown fields, wrong types, and missing or
 // duplicate list keys. The errors and their order follow structured-merge-diff's typed/validate.go.
 import type { Json } from '../object.ts';
-import { ascending } from '../order.ts';
+import { ascending } from '#lib/order.ts';
 import type { PatchSchema } from './schema.ts';
-import { get, isList, isObject, type JsonObject } from './values.ts';
+import { get, isList, isObject, type JsonObject } from '#lib/json.ts';
 
 /**
  * Returns errors such as `.spec.containers[name="a"].image: expected string, got ...` in field

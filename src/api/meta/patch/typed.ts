@@ -10,7 +10,7 @@ import {
   set,
   type JsonObject,
   type MutableObject,
-} from './values.ts';
+} from '#lib/json.ts';
 
 type Shape = 'scalar' | 'atomic' | 'map' | 'list-map' | 'list-set';
 

@@ -1,12 +1,18 @@
 // Fuzzes stored browser settings: other shapes, versions and tabs. Exactly the valid parts must be
 // used.
 import { isDeepStrictEqual } from 'node:util';
-import { readSettings, storeChange, type Settings } from '#ui/store/frame/stored-settings.ts';
+import { PageStorage } from '#ui/storage/page-storage.ts';
+import { stored } from '#ui/storage/registry.ts';
 import { chance, spoil, spoilText } from '../nasty.ts';
 import type { Kind, FuzzProblem } from './kind.ts';
 
 const good = { language: 'ko', theme: 'dark' } as const;
-const fresh: Settings = { language: 'en', theme: 'light' };
+
+function storageOver(items: Map<string, string>): PageStorage {
+  const area = { getItem: (key: string) => items.get(key), setItem: items.set.bind(items) };
+  const localStorage = () => area as unknown as Storage;
+  return new PageStorage({ localStorage, saveWork: true, savePreferences: true, prefix: '' });
+}
 
 export function settings(): Kind {
   return {
@@ -18,15 +24,21 @@ export function settings(): Kind {
         : spoilText(random, JSON.stringify(good));
       note(text.slice(0, 1000));
 
-      const read = readSettings(text);
+      const items = new Map([[stored.settings.key, text]]);
+      const read = storageOver(items).read(stored.settings);
       for (const name of ['language', 'theme'] as const)
         if (read[name] !== undefined && read[name] !== good[name])
           return `${name} is ${String(read[name])}`;
       // A change from another tab must keep the other settings.
-      const stored = readSettings(storeChange(text, { ...fresh, theme: 'dark' }, fresh));
-      return isDeepStrictEqual(stored, { ...read, theme: 'dark' })
+      storageOver(items).update(stored.settings, (chosen) => ({
+        ...chosen,
+        theme: 'dark' as const,
+      }));
+
+      const changed = storageOver(items).read(stored.settings);
+      return isDeepStrictEqual(changed, { ...read, theme: 'dark' })
         ? undefined
-        : `what was read is lost by the next choice: ${JSON.stringify(stored)}`;
+        : `what was read is lost by the next choice: ${JSON.stringify(changed)}`;
     },
   };
 }

@@ -1,8 +1,8 @@
 // Fuzzes YAML with aliases, deep nesting and corruption. Every parser must finish quickly with a
 // value or its own error type.
-import { duplicateKeysProblem } from '#api/yaml/duplicate-keys.ts';
-import { parseYaml, splitDocuments, YamlError } from '#api/yaml/parse-yaml.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { duplicateKeysProblem } from '#lang/yaml/duplicate-keys.ts';
+import { parseYaml, splitDocuments, YamlError } from '#lang/yaml/parse-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { kinds } from '#api/registry.ts';
 import type { Random } from '#kernel/host.ts';
 import { checkYaml } from '#session/yaml/yaml-check.ts';

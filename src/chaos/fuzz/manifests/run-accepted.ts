@@ -3,10 +3,10 @@
 import type { ApiObject } from '#api/meta/object.ts';
 import { takeBugs } from '#kernel/bugs.ts';
 import { hashText } from '#kernel/hash.ts';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
-import { subjectOf } from '#scene/closeups/subject-of.ts';
-import { layerNames, noFocus } from '#scene/map/focus.ts';
-import { lastingPrograms } from '#scene/view/infrastructure.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
+import { subjectOf } from '#scene/model/closeups/subject-of.ts';
+import { layerNames, noFocus } from '#scene/draw/map/focus.ts';
+import { lastingPrograms } from '#scene/model/infrastructure.ts';
 import { newRun } from '#session/run/opening.ts';
 import { layOutApps } from '#ui/pictures/apps/layout.ts';
 import type { Typesetting } from '#ui/pictures/apps/shapes.ts';

@@ -1,6 +1,6 @@
 // calico-node runs on every node. It maintains routes to the other nodes' pod CIDRs and enforces
 // network policies.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Node } from '#api/generated/core-v1.ts';
 import { refs } from '#client/resources.ts';
 import type { Host, PrivilegedHost, Program, Route } from '#kernel/host.ts';

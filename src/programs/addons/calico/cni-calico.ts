@@ -1,6 +1,6 @@
 // The CNI plugin that containerd runs for each sandbox. It allocates an address from the node's pod
 // CIDR, or releases it.
-import { memoize } from '#api/meta/memoize.ts';
+import { memoize } from '#lib/memoize.ts';
 import type { Host, PrivilegedHost, Program } from '#kernel/host.ts';
 import { parseIpv4 } from '#kernel/network/cidr.ts';
 import type { CniResult } from '#wire/node/cni.ts';

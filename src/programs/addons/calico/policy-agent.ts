@@ -1,6 +1,6 @@
 // Felix's network policy enforcement, which programs the node's packet filters.
-import { sameJson } from '#api/meta/equality.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { sameJson } from '#lib/equality.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { keyOf } from '#client/informer.ts';
 import type { PacketFilter, PrivilegedHost } from '#kernel/host.ts';

@@ -1,13 +1,13 @@
 // Compiles NetworkPolicies for one node into a packet filter for each selected pod.
-import { append } from '#api/meta/collections.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { ascending } from '#api/meta/order.ts';
+import { append } from '#lib/collections.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import { ascending } from '#lib/order.ts';
 import type {
   NetworkPolicy,
   NetworkPolicyPeer,
   NetworkPolicyPort,
 } from '#api/generated/networking-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Labels } from '#api/meta/labels.ts';
 import {
   admitsNamespace,

@@ -1,5 +1,5 @@
 // Parses a Corefile: its server blocks, and the plugins that we simulate.
-import { parseDuration } from '#api/meta/time.ts';
+import { parseDuration } from '#lib/time.ts';
 import { parseRewrite, type Rewrite } from './rewrite.ts';
 
 /**

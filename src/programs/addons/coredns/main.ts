@@ -1,6 +1,6 @@
 // CoreDNS: the cluster's name server. It opens the ports specified in its Corefile, and reloads the
 // file when it changes.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { parseFlags } from '#client/flags.ts';
 import { logIgnoredFlags } from '#client/settings/ignored-flags.ts';
 import type { Host, Listener, Program, Transport } from '#kernel/host.ts';

@@ -1,5 +1,5 @@
 // The rewrite plugin's rules for names. Source: coredns/plugin/rewrite/name.go.
-import { compileRegex } from '#api/regex/regex.ts';
+import { compileRegex } from '#lang/regex/regex.ts';
 
 export interface Rewrite {
   /** Both names end with a dot. Undefined if the rule does not match. */

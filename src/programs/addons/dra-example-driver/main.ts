@@ -1,8 +1,8 @@
 // dra-example-kubeletplugin: publishes the node's mock GPUs in a ResourceSlice, and prepares a
 // claim by writing a CDI file.
 import type { Device, ResourceClaim, ResourceSlice } from '#api/generated/resource-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { sameJson } from '#lib/equality.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { isRequestError } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { runController } from '#client/controller.ts';

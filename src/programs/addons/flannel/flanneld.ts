@@ -1,7 +1,7 @@
 // flanneld runs on every node. It writes the node's pod subnet to a file and maintains routes to
 // the other nodes' pods.
 import { logIgnoredFlags } from '#client/settings/ignored-flags.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Node } from '#api/generated/core-v1.ts';
 import { isRequestError } from '#client/api-error.ts';
 import { startInformer } from '#client/informer.ts';

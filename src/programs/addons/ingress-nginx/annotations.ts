@@ -1,7 +1,7 @@
 // The annotations that decide which clients are allowed and which backend responds. Source:
 // ingress-nginx's user guide, "Annotations".
-import { decodeBase64 } from '#api/meta/base64.ts';
-import { sha256Hex } from '#api/meta/sha256.ts';
+import { decodeBase64 } from '#lib/base64.ts';
+import { sha256Hex } from '#lib/sha256.ts';
 import { isInRanges } from '#kernel/network/cidr.ts';
 import { matchesHash } from '#wire/security/htpasswd.ts';
 import type { HttpRequest } from '#wire/http/http.ts';

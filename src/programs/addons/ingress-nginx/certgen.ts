@@ -2,8 +2,8 @@
 // puts that CA into a webhook configuration.
 import type { WebhookConfiguration } from '#api/admissionregistration/types.ts';
 import type { Secret } from '#api/generated/core-v1.ts';
-import { encodeBase64 } from '#api/meta/base64.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { encodeBase64 } from '#lib/base64.ts';
+import { formatTime } from '#lib/time.ts';
 import { ignoring, isNotFound, isRequestError } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { type Flags, parseFlags } from '#client/flags.ts';

@@ -7,9 +7,9 @@ import type {
   IngressClass,
   IngressLoadBalancerIngress,
 } from '#api/generated/networking-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { byteLengthOf } from '#api/meta/byte-text.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { byteLengthOf } from '#lib/byte-text.ts';
+import { formatTime } from '#lib/time.ts';
 import { isRequestError } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { jsonResponse, textResponse } from '#wire/http/http-responses.ts';
@@ -60,7 +60,7 @@ import {
   reportRoute,
   traceClientError,
 } from '#client/service-proxy.ts';
-import { notSimulated, notSimulatedReason } from '#api/limits/not-simulated.ts';
+import { notSimulated, notSimulatedReason } from '#lib/not-simulated.ts';
 
 /**
  * Flags that we accept. The last three are in every manifest, but the ConfigMap isn't read

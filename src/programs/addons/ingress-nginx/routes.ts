@@ -1,8 +1,8 @@
 // Chooses the backend for a request. Matches hosts and paths as networking.k8s.io/v1 defines them,
 // and follows nginx where the spec leaves a choice.
-import { compilePerlPattern } from '#api/regex/perl-pattern.ts';
-import type { Match } from '#api/regex/regex.ts';
-import { ascending } from '#api/meta/order.ts';
+import { compilePerlPattern } from '#lang/regex/perl-pattern.ts';
+import type { Match } from '#lang/regex/regex.ts';
+import { ascending } from '#lib/order.ts';
 import type { HTTPIngressPath, Ingress, IngressBackend } from '#api/generated/networking-v1.ts';
 import type { RouteFailure } from '#client/events.ts';
 import { annotation } from './annotations.ts';

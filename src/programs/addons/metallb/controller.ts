@@ -3,9 +3,9 @@
 import { logIgnoredFlags } from '#client/settings/ignored-flags.ts';
 import type { WebhookConfiguration } from '#api/admissionregistration/types.ts';
 import type { Secret, Service } from '#api/generated/core-v1.ts';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { ApiError, isRequestError } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { runController } from '#client/controller.ts';

@@ -1,12 +1,12 @@
 // Serves metrics.k8s.io/v1beta1: discovery, and node and pod usage, as JSON and as tables.
 import type { Pod } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { matchesFields, parseFieldSelector } from '#api/meta/field-selector.ts';
 import { matchesSelector, parseSelector } from '#api/meta/labels.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { addResources, formatQuantity } from '#api/meta/quantity.ts';
-import { formatDuration, formatTime } from '#api/meta/time.ts';
+import { formatDuration, formatTime } from '#lib/time.ts';
 import { failureStatus } from '#client/api-error.ts';
 import { jsonResponse } from '#wire/http/http-responses.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http/http.ts';

@@ -1,6 +1,6 @@
 // Scrapes every node's kubelet, with staggered starts.
 import { isReady } from '#api/core/pod-state.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Node } from '#api/generated/core-v1.ts';
 import type { Informer } from '#client/contract.ts';
 import { klog } from '#client/klog.ts';

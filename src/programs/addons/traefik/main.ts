@@ -2,8 +2,8 @@
 // status and proxies their requests.
 import { logIgnoredFlags } from '#client/settings/ignored-flags.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
-import { equal } from '#api/meta/patch/values.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { equal } from '#lib/json.ts';
+import { formatTime } from '#lib/time.ts';
 import { attempt, connect } from '#client/cloud-controller.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { runController } from '#client/controller.ts';

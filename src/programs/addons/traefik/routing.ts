@@ -1,6 +1,6 @@
 // Chooses the HTTPRoute rule for a request, using Gateway API precedence, and applies the rule's
 // filters.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { RouteFailure } from '#client/events.ts';
 import { queryText } from '#client/service-proxy.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http/http.ts';

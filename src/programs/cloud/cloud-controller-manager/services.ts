@@ -1,7 +1,7 @@
 // The service controller of kubernetes/cloud-provider: one cloud load balancer for each Service of
 // type LoadBalancer.
 import type { Node, Service } from '#api/generated/core-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import {
   hasTaint,
   reconcileEach,

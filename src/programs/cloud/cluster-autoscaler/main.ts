@@ -4,8 +4,8 @@ import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Node, Pod, Taint } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { formatDuration, parseTime } from '#api/meta/time.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { formatDuration, parseTime } from '#lib/time.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import {
   attempt,
   cloudController,

@@ -2,7 +2,7 @@
 // the file system.
 import type { PersistentVolume, PersistentVolumeClaim } from '#api/generated/core-v1.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { reconcileEach, type CloudContext } from '#client/cloud-controller.ts';
 import { createEventRecorder } from '#client/event-recorder.ts';
 import type { RunningInformer } from '#client/informer.ts';

@@ -2,9 +2,9 @@
 // Ingress that doesn't specify another class.
 import type { Pod, Secret } from '#api/generated/core-v1.ts';
 import type { HTTPIngressPath, Ingress, IngressBackend } from '#api/generated/networking-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { formatSelector, mapToSelector } from '#api/meta/labels.ts';
-import { sha256Hex } from '#api/meta/sha256.ts';
+import { sha256Hex } from '#lib/sha256.ts';
 import {
   cloudController,
   reconcileEach,

@@ -1,6 +1,6 @@
 // aws, az and gcloud: the commands that list and delete instances and resize the node group. The
 // syntax is the provider's, but the output is ours.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { attempt } from '#client/cloud-controller.ts';
 import { readOptions, usageExitCode, type Options } from '#client/options.ts';
 import { FlagError } from '#client/scan-flags.ts';

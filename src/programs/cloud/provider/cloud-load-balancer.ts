@@ -1,6 +1,6 @@
 // cloud-load-balancer: holds the addresses of all load balancers and forwards to the node ports or
 // pods that pass their health check.
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { attempt } from '#client/cloud-controller.ts';
 import type { Host, NatService, PrivilegedHost, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';

@@ -1,6 +1,6 @@
 // Facts about EKS, AKS and GKE at Kubernetes v1.36, from the providers' documentation and public
 // listings (December 2026).
-import { sha256Hex } from '#api/meta/sha256.ts';
+import { sha256Hex } from '#lib/sha256.ts';
 import type { Instance } from '#wire/cloud.ts';
 
 export type ProviderId = 'eks' | 'aks' | 'gke';

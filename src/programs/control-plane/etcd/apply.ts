@@ -1,6 +1,6 @@
 // Applies a committed request to the store, identically on every member. The caller then commits
 // the store's pending writes.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type {
   Compare,
   DeleteRangeRequest,

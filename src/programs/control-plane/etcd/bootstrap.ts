@@ -1,6 +1,6 @@
 // Starts a member from its data directory. Without one, it creates a new cluster or joins an
 // existing one.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,5 +1,5 @@
 // Parses the flags used in kubeadm's etcd manifest.
-import { parseDuration } from '#api/meta/time.ts';
+import { parseDuration } from '#lib/time.ts';
 import { parseFlags } from '#client/flags.ts';
 import { settingsOf } from '#client/settings/known.ts';
 import { etcdFlags } from './known-settings.ts';

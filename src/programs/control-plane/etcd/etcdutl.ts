@@ -1,7 +1,7 @@
 // etcdutl: operates on etcd's files without a running server (`snapshot status` and `snapshot
 // restore`). It's part of etcd, because the files are.
 import { refuseOption } from '#client/options.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { type Flags, parseFlags } from '#client/flags.ts';
 import { drawTable, humanBytes } from '#client/table.ts';
 import type { Host, Program } from '#kernel/host.ts';

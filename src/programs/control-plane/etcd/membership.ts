@@ -1,6 +1,6 @@
 // The cluster's members with their ids and addresses, and the ids of removed members.
-import { append } from '#api/meta/collections.ts';
-import { ascending } from '#api/meta/order.ts';
+import { append } from '#lib/collections.ts';
+import { ascending } from '#lib/order.ts';
 import type { EtcdMember } from '#wire/etcd/etcd-rpc.ts';
 import { digest } from '#wire/security/tls-handshake.ts';
 import type { MemberChange, Request } from './request.ts';

@@ -1,7 +1,7 @@
 // Connects the Raft node to the clock, disk, network and state machine. A Ready that needs no sync
 // is handled in the task that received the message, which keeps heartbeats cheap and preserves
 // trace causes.
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
 import type { Host, Mailbox } from '#kernel/host.ts';
 import { IdMap } from '#kernel/id-map.ts';
 import type { Task } from '#kernel/task.ts';

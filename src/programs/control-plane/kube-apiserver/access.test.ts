@@ -1,7 +1,7 @@
 // Authorization: escalation checks, impersonation, signing requests, access reviews and node
 // restrictions.
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import type { ApiClient, ResourceRef } from '#client/contract.ts';
 import type { Task } from '#kernel/task.ts';
 import { catching } from './testing/refusals.ts';

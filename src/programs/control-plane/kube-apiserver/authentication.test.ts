@@ -1,6 +1,6 @@
 // Authentication by service account tokens and client certificates.
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { encodeToken } from '#wire/security/service-account-token.ts';
 import { catching } from './testing/refusals.ts';

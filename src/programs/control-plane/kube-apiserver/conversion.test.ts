@@ -1,7 +1,7 @@
 // Tests custom resources with two versions and a conversion webhook: calls over the network,
 // validation of its responses, and failures when it's down.
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { ApiClient, ResourceRef, WatchEvent } from '#client/contract.ts';
 import type { Host, Program } from '#kernel/host.ts';

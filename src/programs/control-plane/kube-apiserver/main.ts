@@ -1,6 +1,6 @@
 // kube-apiserver: the only component that reads and writes the cluster's state. Assembles the
 // request stages, starts the background tasks and serves.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { ExitCode, Host, Listener, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

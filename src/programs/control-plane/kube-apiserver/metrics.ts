@@ -1,6 +1,6 @@
 // kube-apiserver's /metrics. Names, labels and stability follow upstream's reference; only
 // simulated values are included.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Host } from '#kernel/host.ts';
 import {
   countUpTo,

@@ -1,7 +1,7 @@
 // The stages of a request: authentication, impersonation, flow control, authorization, then the
 // handler. Each stage traces its decision.
-import { merged } from '#api/meta/merged.ts';
-import { readDuration } from '#api/cel/time.ts';
+import { merged } from '#lib/merged.ts';
+import { readDuration } from '#lang/cel/time.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { Status } from '#api/meta/object.ts';
 import { PlainError } from '#kernel/plain-error.ts';

@@ -1,6 +1,6 @@
 // Parses a request's path, method and query into the attributes that authorization, admission and
 // storage share.
-import { memoize } from '#api/meta/memoize.ts';
+import { memoize } from '#lib/memoize.ts';
 import type { HttpRequest } from '#wire/http/http.ts';
 
 export interface RequestInfo {

@@ -1,7 +1,7 @@
 // Builds the ApiErrors of a real server, with the same messages.
-import { quote } from '#api/meta/go-text.ts';
+import { quote } from '#lang/go/go-text.ts';
 import type { FieldError } from '#api/contract.ts';
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import type { Status } from '#api/meta/object.ts';
 import { ApiError, failureStatus } from '#client/api-error.ts';
 

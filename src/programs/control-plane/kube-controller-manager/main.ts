@@ -1,6 +1,6 @@
 // kube-controller-manager: many small control loops in one process. Several processes may run, but
 // only the lease holder runs the loops.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { startComponentPort } from '#client/component-port.ts';
 import { createEventRecorder } from '#client/event-recorder.ts';
 import { loadInClusterConfig, loadKubeconfig } from '#client/kubeconfig.ts';

@@ -1,7 +1,7 @@
 // kube-controller-manager's /metrics. Names, labels and stability follow upstream's reference; only
 // simulated values are included.
-import { append } from '#api/meta/collections.ts';
-import { ascending } from '#api/meta/order.ts';
+import { append } from '#lib/collections.ts';
+import { ascending } from '#lib/order.ts';
 import type { WorkQueue } from '#client/contract.ts';
 import { leaderFamily, requestsFamily } from '#client/client-metrics.ts';
 import type { Host } from '#kernel/host.ts';

@@ -1,7 +1,7 @@
 // The scheduler's view of the cluster: nodes, their pods, and assumed pods whose binding is not
 // confirmed yet.
 import type { Node, Pod } from '#api/generated/core-v1.ts';
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
 import { NodeInfo } from './node-info.ts';
 import { podInfo, type PodInfo } from './pod-info.ts';
 

@@ -20,7 +20,7 @@ import { ignoring, isConflict, isRequestError } from '#client/api-error.ts';
 import type { ApiClient, Informer } from '#client/contract.ts';
 import { keyOf } from '#client/informer.ts';
 import { refs } from '#client/resources.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { Host } from '#kernel/host.ts';
 import { PlainError } from '#kernel/plain-error.ts';
 import type { Task } from '#kernel/task.ts';

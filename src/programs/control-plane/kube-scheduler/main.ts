@@ -11,7 +11,7 @@ import { Counter } from '#wire/metrics.ts';
 import type { SchedulerEvent } from './events.ts';
 import { schedulerMetrics } from './metrics.ts';
 import { Scheduler } from './scheduler.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { refs } from '#client/resources.ts';
 import { readSettings, recordGaps } from '#client/settings/start.ts';
 import { imageVersion } from '#images/releases.ts';

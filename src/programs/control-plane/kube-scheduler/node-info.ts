@@ -1,7 +1,7 @@
 // A node with its bound and assumed pods. It keeps running sums, so that scheduling one pod need
 // not visit all others.
 import type { Node, Taint } from '#api/generated/core-v1.ts';
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
 import { normalImage, type LabelGroup, type PodInfo } from './pod-info.ts';
 import { add, copyResources, noResources, resourcesOf, type Resources } from './resources.ts';
 import { wholeValue } from '#api/meta/quantity.ts';

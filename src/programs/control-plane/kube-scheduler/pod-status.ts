@@ -1,7 +1,7 @@
 // Records in a pod's status why it was not scheduled.
 import type { PodCondition } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { formatTime } from '#lib/time.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
 import type { Host } from '#kernel/host.ts';

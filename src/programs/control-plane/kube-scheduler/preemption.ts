@@ -1,7 +1,7 @@
 // DefaultPreemption: when a pod doesn't fit anywhere, finds the lower-priority pods whose eviction
 // is least disruptive.
 import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import {
   adjustFilters,
   runFilters,

@@ -2,14 +2,14 @@
 // queue, and either binds it or reports why it can't.
 import { reportIfBug } from '#kernel/bugs.ts';
 import { isTerminal } from '#api/core/pod-state.ts';
-import { append } from '#api/meta/collections.ts';
-import { ascending } from '#api/meta/order.ts';
+import { append } from '#lib/collections.ts';
+import { ascending } from '#lib/order.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
 import { explainFilters, explainCapacity, explainScores } from './explain.ts';
 import type { Place } from '#api/core/volume-match.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { sameJson } from '#lib/equality.ts';
+import { formatTime } from '#lib/time.ts';
 import type { ApiClient } from '#client/contract.ts';
 import type { Host, Latch } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,7 +1,7 @@
 // The Container Device Interface: a device's driver describes in a file how the runtime must edit a
 // container that gets the device.
 import * as v from 'valibot';
-import { tryParseYaml } from '#api/yaml/parse-yaml.ts';
+import { tryParseYaml } from '#lang/yaml/parse-yaml.ts';
 import type { Disk } from '#kernel/host.ts';
 import type { ContainerConfig } from '#wire/node/cri.ts';
 import { RpcFailure } from './rpc-failure.ts';

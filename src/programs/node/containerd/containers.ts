@@ -1,6 +1,6 @@
 // Creates, starts, watches, stops and recovers containers, which are processes in their sandbox's
 // namespace.
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import type { Latch, Mailbox, PrivilegedHost, ProcessHandle } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ContainerConfig, ContainerResources } from '#wire/node/cri.ts';

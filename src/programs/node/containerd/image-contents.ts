@@ -1,6 +1,6 @@
 // The programs, user and files that a container gets from its image. For an unknown image they are
 // inferred from the pod.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { ContainerConfig } from '#wire/node/cri.ts';
 import { standIn, standInUser } from '#images/image-content.ts';
 import { findImageProgram, type ImageFacts, isForeign } from '#images/image-facts.ts';

@@ -1,7 +1,7 @@
 // The images on the node's disk: one record per name below /var/lib/containerd/images/, e.g.
 // .../docker.io/library/nginx:latest. The cluster module preloads images by writing such records; a
 // pull writes the same.
-import { omitEmpty } from '#api/meta/defined-fields.ts';
+import { omitEmpty } from '#lib/defined-fields.ts';
 import type { Disk } from '#kernel/host.ts';
 import type { ImageRecord } from '#wire/node/cri.ts';
 import { parseImageName } from '#wire/images/image-name.ts';

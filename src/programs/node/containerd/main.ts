@@ -1,6 +1,6 @@
 // containerd: a node's container runtime. Listens on the CRI socket and manages sandboxes,
 // containers and images.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { describeGaps } from '#client/settings/start.ts';
 import { fakeDigest } from '#kernel/hash.ts';
 import type { Host, PrivilegedHost, Program } from '#kernel/host.ts';

@@ -1,6 +1,6 @@
 // The process spec of a container and of commands exec'd in it: environment, root folder, mounts
 // and user.
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import type { SpawnOptions, User } from '#kernel/host.ts';
 import { readImageAttributes } from '#images/image-attributes.ts';
 import { imageVariable } from '#images/image-facts.ts';

@@ -2,7 +2,7 @@
 // containerd's.
 import type { PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import type { PullImageRequest } from '#wire/node/cri.ts';
 import { DnsError, resolve } from '#wire/dns/dns-resolver.ts';
 import type { HttpResponse } from '#wire/http/http.ts';

@@ -1,7 +1,7 @@
 // The runtime's records of sandboxes and containers. Every change creates a new record and writes
 // it to disk, so that containerd can recover its containers after a restart. They are processes of
 // the machine, not of containerd.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Disk, PrivilegedHost, ProcessHandle } from '#kernel/host.ts';
 import type { ImageFacts } from '#images/image-facts.ts';
 import type {

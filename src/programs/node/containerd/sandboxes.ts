@@ -1,6 +1,6 @@
 // Sandboxes. Each is a network namespace held by a `pause` process, with an address assigned by the
 // CNI plugin.
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
 import type { PrivilegedHost, ProcessHandle } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { PodSandboxConfig } from '#wire/node/cri.ts';

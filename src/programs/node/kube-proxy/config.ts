@@ -1,5 +1,5 @@
 // kube-proxy's settings: --config (KubeProxyConfiguration) and flags.
-import { parseDuration } from '#api/meta/time.ts';
+import { parseDuration } from '#lib/time.ts';
 import type { Host } from '#kernel/host.ts';
 import { type Flags } from '#client/flags.ts';
 import { klog } from '#client/klog.ts';

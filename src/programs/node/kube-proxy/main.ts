@@ -1,12 +1,12 @@
 // kube-proxy: runs on every node and turns Services and their EndpointSlices into that node's NAT
 // rules.
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { serviceNameLabel } from '#api/meta/well-known.ts';
 import { refs } from '#client/resources.ts';
 import type { Host, Latch, NatService, PrivilegedHost, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { klog } from '#client/klog.ts';
 import { loadKubeconfig } from '#client/kubeconfig.ts';
 import { createApiClient } from '#client/rest-client.ts';

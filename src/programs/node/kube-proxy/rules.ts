@@ -1,7 +1,7 @@
 // Computes the NAT rules that a node needs for the cluster's Services.
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { ascending } from '#api/meta/order.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import { ascending } from '#lib/order.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { Service, ServicePort } from '#api/generated/core-v1.ts';
 import type { Endpoint, EndpointSlice } from '#api/generated/discovery-v1.ts';
 import type { NatService } from '#kernel/host.ts';

@@ -1,6 +1,6 @@
 // The kubelet's settings: flags, and the KubeletConfiguration file (--config). Flags override the
 // file.
-import { parseDuration } from '#api/meta/time.ts';
+import { parseDuration } from '#lib/time.ts';
 import type { Taint } from '#api/generated/core-v1.ts';
 import { milliValue, quantityProblem, wholeValue } from '#api/meta/quantity.ts';
 import type { PrivilegedHost } from '#kernel/host.ts';

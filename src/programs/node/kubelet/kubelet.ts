@@ -4,7 +4,7 @@ import { refs } from '#client/resources.ts';
 import { watchUsage } from './node/usage.ts';
 import type { PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import type { ContainerEvent } from '#wire/node/cri.ts';
 import type { ClosableApiClient } from '#client/rest-client.ts';
 import { createEventRecorder, type EventRecorder } from '#client/event-recorder.ts';

@@ -2,7 +2,7 @@
 // the API server and other authorized clients.
 import { isRequestError } from '#client/api-error.ts';
 import type { Task } from '#kernel/task.ts';
-import { formatNanoTime, parseTime } from '#api/meta/time.ts';
+import { formatNanoTime, parseTime } from '#lib/time.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import { type ContainerStatus, formatCriLine, logText, type LogRecord } from '#wire/node/cri.ts';
 import { answerFile } from '#wire/http/file-server.ts';

@@ -1,6 +1,6 @@
 // One worker of the checkers' client: it reads and writes a few ConfigMaps at random and traces
 // each outcome.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import {
   ApiError,
   isAlreadyExists,

@@ -1,7 +1,7 @@
 // An image registry that serves manifests and layers through the distribution API. It has every
 // image except those marked as missing (decision 15). A push writes a record to
 // /var/lib/registry/<host>/<repository>/<tag>.
-import { decodeBase64 } from '#api/meta/base64.ts';
+import { decodeBase64 } from '#lib/base64.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { jsonResponse } from '#wire/http/http-responses.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http/http.ts';

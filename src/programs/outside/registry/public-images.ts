@@ -1,7 +1,7 @@
 // The content of an image that wasn't pushed: a component of the cluster, a known image, or a
 // stand-in.
 import { fakeDigest } from '#kernel/hash.ts';
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import { catalog, type CatalogImage } from '#images/catalog.ts';
 import { findMissingTools } from '#images/families.ts';
 import { contentOf, type ImageContent, inventContent } from '#images/image-content.ts';

@@ -1,7 +1,7 @@
 // A client outside the cluster that sends requests to a Service at a fixed rate and counts the
 // results. Flags: --name=N --target=web.default[:80]|ip:port --rate=R, --entrance=JSON to come in by
 // the app's front door, and --protocol=tcp if a connection is enough.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { parseAddress } from '#wire/address.ts';
 import { parseFlags } from '#client/flags.ts';
 import type { PrivilegedHost, Program } from '#kernel/host.ts';

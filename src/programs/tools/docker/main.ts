@@ -1,9 +1,9 @@
 // docker's image commands on the laptop: build, tag, push, pull, save, remove, login. Images are
 // stored under /var/lib/docker/images.
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { encodeBase64 } from '#api/meta/base64.ts';
-import { sha256Hex } from '#api/meta/sha256.ts';
-import { shellWord } from '#api/meta/shell-word.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { encodeBase64 } from '#lib/base64.ts';
+import { sha256Hex } from '#lib/sha256.ts';
+import { shellWord } from '#lib/shell-word.ts';
 import { ignoring } from '#client/api-error.ts';
 import { runAttached } from '#client/attached.ts';
 import { readOptions } from '#client/options.ts';

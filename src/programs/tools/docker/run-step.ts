@@ -1,6 +1,6 @@
 // A Dockerfile's RUN step: a shell runs on the image's files in its own root folder, and its
 // changes become part of the image.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import type { FileAttributes, PrivilegedHost } from '#kernel/host.ts';
 import { normalizePath } from '#kernel/machine/path.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,5 +1,5 @@
 // put, get, del, compact: builds the requests (also for transactions) and formats the responses.
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import type { Flags } from '#client/flags.ts';
 import type { Task } from '#kernel/task.ts';
 import type {

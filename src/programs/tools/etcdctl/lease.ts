@@ -1,5 +1,5 @@
 // lease grant, revoke, timetolive, list, keep-alive.
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ResponseHeader } from '#wire/etcd/etcd-rpc.ts';
 import { badArguments, Failure, type Session } from './session.ts';

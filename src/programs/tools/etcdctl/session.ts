@@ -1,5 +1,5 @@
 // One invocation: flags, endpoints, and calls to them.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { parseFlags, type Flags } from '#client/flags.ts';
 import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';

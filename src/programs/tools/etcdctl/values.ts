@@ -1,5 +1,5 @@
 // Formats keys, values, ids and headers for etcdctl's output formats.
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import type { KeyValue, ResponseHeader } from '#wire/etcd/etcd-rpc.ts';
 
 /** The API servers' values are objects here, but bytes upstream. */

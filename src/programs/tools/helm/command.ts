@@ -1,6 +1,6 @@
 // A Helm command and its context: flags, output and access to the cluster.
-import { goJson } from '#api/meta/go-text.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { goJson } from '#lang/go/go-text.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { readKubeconfig, type Kubeconfig } from '#client/kubeconfig.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

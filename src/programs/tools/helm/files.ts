@@ -1,7 +1,7 @@
-// Paths, globs and file contents. Contents are byte text (api/meta/byte-text.ts), so they may be
+// Paths, globs and file contents. Contents are byte text (lib/byte-text.ts), so they may be
 // binary.
-import { bytesOf, decodeBase64Bytes, decodeUtf8, encodeBase64Bytes } from '#api/meta/base64.ts';
-import { compileRegex } from '#api/regex/regex.ts';
+import { bytesOf, decodeBase64Bytes, decodeUtf8, encodeBase64Bytes } from '#lib/base64.ts';
+import { compileRegex } from '#lang/regex/regex.ts';
 import type { Host } from '#kernel/host.ts';
 
 /** Contents by relative path. */

@@ -1,6 +1,6 @@
 // Helm 4: resolves the command, checks its flags and arguments, runs it, and prints any error.
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { FlagError } from '#client/scan-flags.ts';

@@ -1,6 +1,6 @@
 // Versions and version ranges as Helm's library parses them. Unlike in npm, a range with any
 // pre-release (`>=1.19-0`) matches all pre-releases.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 
 export interface Version {
   readonly numbers: readonly [major: number, minor: number, patch: number];

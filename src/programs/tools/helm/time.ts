@@ -1,6 +1,6 @@
 // Formats times with Go's layouts, which show how January 2, 2006, 15:04:05 would be written. Every
 // machine is in UTC.
-import { civilTime, months, weekdays } from '#api/meta/time.ts';
+import { civilTime, months, weekdays } from '#lib/time.ts';
 
 export const timeLayouts = {
   ansic: 'Mon Jan _2 15:04:05 2006',

@@ -1,7 +1,7 @@
 // Small builders for add-on objects.
 import type { ApiObject } from '#api/meta/object.ts';
 import { findKind } from '#api/registry.ts';
-import { parseYaml, splitDocuments } from '#api/yaml/parse-yaml.ts';
+import { parseYaml, splitDocuments } from '#lang/yaml/parse-yaml.ts';
 import type { ResourceRef } from '#client/contract.ts';
 import { assert } from '#kernel/assert.ts';
 import type { ClusterPlan } from './cluster-plan.ts';

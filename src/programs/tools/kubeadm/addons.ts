@@ -1,7 +1,7 @@
 // The objects that `kubeadm init` creates in a new cluster: roles, configuration, kube-proxy and
 // CoreDNS.
-import { encodeBase64 } from '#api/meta/base64.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { encodeBase64 } from '#lib/base64.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { releaseOf } from '#images/releases.ts';
 import {
   type AddonObject,

@@ -1,9 +1,9 @@
 // Bootstrap tokens: bootstrap-token-<id> Secrets in kube-system. A joining machine presents one
 // before it has a certificate.
-import { decodeBase64 } from '#api/meta/base64.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { decodeBase64 } from '#lib/base64.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { formatTime, parseTime } from '#api/meta/time.ts';
+import { formatTime, parseTime } from '#lib/time.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { refs } from '#client/resources.ts';
 import type { Random } from '#kernel/host.ts';

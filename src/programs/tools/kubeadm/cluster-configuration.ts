@@ -1,8 +1,8 @@
 // The ClusterConfiguration that kubeadm stores in the ConfigMap kube-system/kubeadm-config, and the
 // KubeletConfiguration it distributes to nodes.
-import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { definedFields, nonEmpty, omitEmpty } from '#lib/defined-fields.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { releaseOf } from '#images/releases.ts';
 import { pkiFolder } from './certificates.ts';
 import { firstAddress, type ClusterPlan, type ComponentExtras } from './cluster-plan.ts';

@@ -1,6 +1,6 @@
 // Loads the cluster's configuration from the ConfigMap kubeadm-config. Falls back to this machine's
 // files if the API server does not respond, e.g. because its certificate expired.
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
 import { isApiError, isNotFound } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { loadKubeconfig } from '#client/kubeconfig.ts';

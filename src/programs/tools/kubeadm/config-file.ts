@@ -1,7 +1,7 @@
 // Reads the `kubeadm init --config` file. Settings that have an equivalent flag are converted to
 // that flag.
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { parseYaml, splitDocuments } from '#api/yaml/parse-yaml.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { parseYaml, splitDocuments } from '#lang/yaml/parse-yaml.ts';
 import type { KnownFile } from '#client/settings/known.ts';
 import { readSettingsFile } from '#client/settings/settings-file.ts';
 import { readRequiredFile } from '#client/settings/start.ts';

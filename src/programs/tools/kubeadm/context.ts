@@ -1,5 +1,5 @@
 // One invocation of kubeadm: its machine, API client, files and output.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import type { Flags } from '#client/flags.ts';
 import { isApiError } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';

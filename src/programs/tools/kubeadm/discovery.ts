@@ -1,8 +1,8 @@
 // Token discovery: a joining machine reads kube-public/cluster-info anonymously and verifies it
 // with the token's signature and the pinned CA.
-import { decodeBase64 } from '#api/meta/base64.ts';
+import { decodeBase64 } from '#lib/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
 import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import { authorityPin, signClusterInfo } from '#wire/security/bootstrap-signature.ts';

@@ -1,5 +1,5 @@
 // Writes a kubeconfig as kubeadm does, with embedded certificates and one context.
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import { encodeCertificate, encodePrivateKey } from '#wire/security/tls-handshake.ts';
 import type { Certificate, KeyPair } from '#wire/security/tls.ts';
 

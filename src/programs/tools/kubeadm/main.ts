@@ -1,5 +1,5 @@
 // kubeadm: manages a cluster's lifecycle through commands on its machines.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { isApiError } from '#client/api-error.ts';
 import type { ExitCode, PrivilegedHost, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
@@ -19,7 +19,7 @@ import { tokenCreate, tokenDelete, tokenGenerate, tokenList } from './commands/t
 import { upgradeApply, upgradeNode } from './commands/upgrade.ts';
 import { upgradePlan } from './commands/upgrade-plan.ts';
 import { Context, Failure } from './context.ts';
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { kubeadmFlags } from './known-settings.ts';
 
 interface Command {

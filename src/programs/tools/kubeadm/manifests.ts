@@ -1,6 +1,6 @@
 // The control plane's static pod manifests, which kubeadm writes to /etc/kubernetes/manifests.
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import type { ClusterPlan, ComponentExtras, EtcdPlan, MachineIdentity } from './cluster-plan.ts';
 import { pkiFolder as pki } from './certificates.ts';
 

@@ -1,11 +1,6 @@
 // The kubeadm-certs Secret: the CAs and keys that control plane nodes share, encrypted with a key
 // that the administrator passes to the joining machine.
-import {
-  decodeBase64,
-  decodeBase64Bytes,
-  encodeBase64,
-  encodeBase64Bytes,
-} from '#api/meta/base64.ts';
+import { decodeBase64, decodeBase64Bytes, encodeBase64, encodeBase64Bytes } from '#lib/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { ignoring, isNotFound } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';

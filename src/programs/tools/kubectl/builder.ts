@@ -4,7 +4,7 @@ import { ApiError } from '#client/api-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { type Mapping, typeMetaOf } from './discovery.ts';
 import { CommandError, withMessage } from './errors.ts';
-import { quote } from '#api/meta/go-text.ts';
+import { quote } from '#lang/go/go-text.ts';
 import type { ApiObject, ListOf } from '#api/meta/object.ts';
 import type { Kubectl } from './kubectl.ts';
 import { withKindOf } from './objects.ts';

@@ -1,5 +1,5 @@
 // The tree of commands and flags for Tab completion, as plain data.
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import { type Command } from './command.ts';
 import { rootCommand } from './commands/root.ts';
 import type { FlagSpec } from '#client/pflag.ts';

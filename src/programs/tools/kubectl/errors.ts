@@ -1,5 +1,5 @@
 // kubectl's error types and how it prints them (k8s.io/kubectl/pkg/cmd/util CheckErr).
-import { quote } from '#api/meta/go-text.ts';
+import { quote } from '#lang/go/go-text.ts';
 import { isBug } from '#kernel/bugs.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { Status } from '#api/meta/object.ts';

@@ -1,6 +1,6 @@
 // The output of `--help`. Its layout is kubectl's; the descriptions of commands and flags are our
 // own.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { type Command } from './command.ts';
 import { rootGroups } from './command-groups.ts';
 import type { FlagSpec } from '#client/pflag.ts';

@@ -1,10 +1,10 @@
 // Reads the kubeconfig file as client-go's clientcmd does, and writes it back for `kubectl config`.
-import { ascending } from '#api/meta/order.ts';
-import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
+import { ascending } from '#lib/order.ts';
+import { definedFields, nonEmpty, omitEmpty } from '#lib/defined-fields.ts';
 import { packageVersion } from '#images/releases.ts';
-import { decodeBase64 } from '#api/meta/base64.ts';
-import { parseYaml, YamlError } from '#api/yaml/parse-yaml.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { decodeBase64 } from '#lib/base64.ts';
+import { parseYaml, YamlError } from '#lang/yaml/parse-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import type { Host } from '#kernel/host.ts';
 import { CommandError, ConfigError } from './errors.ts';
 import type { ParsedFlags } from '#client/pflag.ts';

@@ -1,7 +1,7 @@
 // One kubectl invocation: its flags, connection, discovery and output. This is all that a command
 // receives.
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { PathClient, ApiStream, RawResponse } from '#client/contract.ts';
 import type { Host } from '#kernel/host.ts';
@@ -9,9 +9,9 @@ import type { Task } from '#kernel/task.ts';
 import { Discovery, type Mapping } from './discovery.ts';
 import { CommandError } from './errors.ts';
 import type { KubectlEvent } from './events.ts';
-import { formatMicroTime, parseDuration } from '#api/meta/time.ts';
+import { formatMicroTime, parseDuration } from '#lib/time.ts';
 import { type ParsedFlags } from '#client/pflag.ts';
-import { withQuery } from '#api/meta/go-text.ts';
+import { withQuery } from '#lang/go/go-text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { resolveTarget, type Target } from './kubeconfig.ts';
 import type { FindFiles } from './plugins.ts';

@@ -1,5 +1,5 @@
 // kubectl as a simulated program. bin/kubectl runs the same code in Node.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { runAttached } from '#client/attached.ts';
 import { createApiClient } from '#client/rest-client.ts';
 import type { ApiClient } from '#client/contract.ts';

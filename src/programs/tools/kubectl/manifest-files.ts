@@ -1,13 +1,14 @@
 // Reads the objects specified by -f and -k: files, folders, standard input and kustomizations.
 import { decodeObject } from '#api/meta/decode.ts';
-import { joinWildcards } from '#api/regex/wildcards.ts';
+import { joinWildcards } from '#lang/regex/wildcards.ts';
 import { normalizePath } from '#kernel/machine/path.ts';
 import { explainUnreachable, readDownload } from '#wire/downloads.ts';
 import type { KubectlEvent, RejectedObject } from './events.ts';
-import { jsonKindOf } from '#api/meta/go-value.ts';
-import { jsonProblem } from '#api/meta/json-problem.ts';
-import { closingQuoteOf } from '#api/meta/parse-json.ts';
-import { parseYaml, splitDocuments, YamlError } from '#api/yaml/parse-yaml.ts';
+import { jsonKindOf } from '#lang/go/go-value.ts';
+import { jsonProblem } from '#lang/json/json-problem.ts';
+import { closingQuoteOf, parseJson } from '#lang/json/parse-json.ts';
+import { readDocuments, SeparatorError } from '#lang/yaml/documents.ts';
+import { YamlError } from '#lang/yaml/parse-yaml.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Info } from './builder.ts';
 import { typeMetaOf, type Mapping } from './discovery.ts';
@@ -18,9 +19,9 @@ import {
   throwAll,
   SchemaDownloadError,
 } from './errors.ts';
-import { goJson, quote } from '#api/meta/go-text.ts';
+import { goJson, quote } from '#lang/go/go-text.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
-import { isObject, isList } from '#api/meta/patch/values.ts';
+import { isObject, isList } from '#lib/json.ts';
 import type { Kubectl } from './kubectl.ts';
 import kustomize from './kustomize.deferred.ts';
 import { mappingOf } from './mappings.ts';
@@ -247,7 +248,7 @@ function readStream(text: string, source: string, raws: Raw[]): void {
   const trimmed = text.trimStart();
   if (trimmed.startsWith('{')) {
     try {
-      raws.push({ source, value: JSON.parse(text) });
+      raws.push({ source, value: parseJson(text) as Json });
       return;
     } catch {
       const values = jsonValues(trimmed);
@@ -262,20 +263,13 @@ function readStream(text: string, source: string, raws: Raw[]): void {
     }
   }
 
-  for (const part of splitDocuments(text)) {
-    let value: Json;
-    try {
-      value = parseYaml(part.text);
-    } catch (error) {
-      if (error instanceof YamlError)
-        throw new InputError(
-          `error parsing ${source}: error converting YAML to JSON: ${error.message}`,
-        );
-      throw error;
-    }
+  try {
+    for (const value of readDocuments(text)) if (value !== null) raws.push({ source, value });
+  } catch (error) {
+    if (!(error instanceof YamlError)) throw error;
 
-    if (value === null) continue;
-    raws.push({ source, value });
+    const step = error instanceof SeparatorError ? '' : 'error converting YAML to JSON: ';
+    throw new InputError(`error parsing ${source}: ${step}${error.message}`);
   }
 }
 
@@ -292,7 +286,7 @@ function jsonValues(text: string): Json[] | undefined {
     } else if (c === '}' || c === ']') {
       if (--depth > 0) continue;
       try {
-        values.push(JSON.parse(text.slice(start, at + 1)));
+        values.push(parseJson(text.slice(start, at + 1)) as Json);
       } catch {
         return undefined;
       }

@@ -1,6 +1,6 @@
 // Objects of any kind, as the commands pass them between files, patches and printers.
 import type { ApiObject, Json } from '#api/meta/object.ts';
-import type { JsonObject } from '#api/meta/patch/values.ts';
+import type { JsonObject } from '#lib/json.ts';
 
 type TypeMeta = Pick<ApiObject, 'apiVersion' | 'kind'>;
 

@@ -1,6 +1,6 @@
 // Resolves a command line's command, parses its flags, runs it, and prints errors like kubectl.
 import { isBug } from '#kernel/bugs.ts';
-import { notSimulated, saysNotSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated, saysNotSimulated } from '#lib/not-simulated.ts';
 import { isUnsimulatedFlag } from './unsimulated-flags.ts';
 import { FlagError, ScanError } from '#client/scan-flags.ts';
 import type { ExitCode, Host } from '#kernel/host.ts';

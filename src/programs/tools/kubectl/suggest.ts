@@ -1,5 +1,5 @@
 // "Did you mean this?" suggestions for a mistyped command, computed as in cobra.
-import { distance } from '#api/meta/distance.ts';
+import { distance } from '#lib/distance.ts';
 import type { Command } from './command.ts';
 import { rootGroups } from './command-groups.ts';
 

@@ -3,7 +3,7 @@ import { ApiError } from '#client/api-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { CommandError, messageOf, SchemaDownloadError } from './errors.ts';
 import { parseBool } from '#client/pflag.ts';
-import { quote } from '#api/meta/go-text.ts';
+import { quote } from '#lang/go/go-text.ts';
 import type { Kubectl } from './kubectl.ts';
 import type { OpenApiIndex } from './discovery.ts';
 

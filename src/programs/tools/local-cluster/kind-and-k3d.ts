@@ -1,6 +1,6 @@
 // The kind and k3d commands that labs start with. Creating a cluster adds its context.
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { parseYaml, YamlError } from '#api/yaml/parse-yaml.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { parseYaml, YamlError } from '#lang/yaml/parse-yaml.ts';
 import { readOptions } from '#client/options.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,7 +1,7 @@
 // The minikube commands that tutorials use on an already running cluster. It works through kubectl
 // and ssh, and its machine is the first node.
 import type { Service } from '#api/generated/core-v1.ts';
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
 import { runAttached } from '#client/attached.ts';
 import { readOptions } from '#client/options.ts';

@@ -1,6 +1,6 @@
 // Tools that courses use on a machine but Terrarium lacks. A real machine has them or could install
 // them, so we report them as not simulated.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 
 const adviceByTools: Readonly<Record<string, string | undefined>> = {
   'cfssl cfssljson': 'Use openssl.',

@@ -1,6 +1,6 @@
 // Tab completion for commands, files and the arguments of known programs. It's a pure function of
 // the shell's state, the disk and the cluster's object names.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Disk } from '#kernel/host.ts';
 import { absolutePath, entriesOf, isFile, isFolder } from './files.ts';
 

@@ -1,6 +1,6 @@
 // Evaluates `[[ ... ]]`. Operands are not split into words, `==` matches a pattern and `=~` a
 // regular expression.
-import { compileRegex } from '#api/regex/regex.ts';
+import { compileRegex } from '#lang/regex/regex.ts';
 import type { Task } from '#kernel/task.ts';
 import { matchPattern } from './glob.ts';
 import type { Streams } from './streams.ts';

@@ -1,5 +1,5 @@
 // The programs that need user interaction: vi, vim, nano and git.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { readOptions } from '#client/options.ts';
 import { readImageFacts } from '#images/image-facts.ts';
 import type { Host, Program } from '#kernel/host.ts';

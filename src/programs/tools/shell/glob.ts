@@ -1,5 +1,5 @@
 // Shell patterns: * ? [a-z].
-import { joinWildcards } from '#api/regex/wildcards.ts';
+import { joinWildcards } from '#lang/regex/wildcards.ts';
 
 /**
  * A regular expression for one pattern. The characters at the indexes in `literal` are not

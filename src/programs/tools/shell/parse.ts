@@ -1,4 +1,5 @@
 // The shell's grammar: parses tokens into the tree defined in syntax.ts.
+import { isOverflow } from '#lib/stack-overflow.ts';
 import { Lexer, type NestedScripts, type Token } from './lexer.ts';
 import {
   type Command,
@@ -40,9 +41,7 @@ export function parseScript(text: string, aliases: ReadonlyMap<string, string> =
     parser.expectEnd();
     return list;
   } catch (error) {
-    throw error instanceof RangeError
-      ? new ShellSyntaxError('syntax error: nested too deeply')
-      : error;
+    throw isOverflow(error) ? new ShellSyntaxError('syntax error: nested too deeply') : error;
   }
 }
 

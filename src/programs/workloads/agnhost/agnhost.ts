@@ -1,6 +1,6 @@
 // Kubernetes' test image (test/images/agnhost): one binary with many subcommands. We implement
 // those that the conformance suite needs, with the real flags and output.
-import { parseDuration } from '#api/meta/time.ts';
+import { parseDuration } from '#lib/time.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';

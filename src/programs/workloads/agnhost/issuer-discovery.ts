@@ -1,6 +1,6 @@
 // `agnhost test-service-account-issuer-discovery`: verifies the pod's token through OpenID
 // discovery. Here the keys and the signature check are simulated (see kube-apiserver's README).
-import { decodeBase64Url } from '#api/meta/base64.ts';
+import { decodeBase64Url } from '#lib/base64.ts';
 import { isApiError } from '#client/api-error.ts';
 import { createApiClient } from '#client/rest-client.ts';
 import type { Host } from '#kernel/host.ts';

@@ -1,9 +1,9 @@
 // `agnhost netexec`: returns its host name, the client's address or an echo over HTTP and UDP. On
 // request it dials other servers, runs commands or exits.
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import type { Host, Latch } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
-import { formatTime, parseDuration } from '#api/meta/time.ts';
+import { formatTime, parseDuration } from '#lib/time.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http/http.ts';
 import type { Peer } from '#wire/http/http-server.ts';
 import { resolve } from '#wire/dns/dns-resolver.ts';

@@ -1,6 +1,6 @@
 // `agnhost webhook`: responds to admission reviews as in test/images/agnhost.
-import { encodeBase64 } from '#api/meta/base64.ts';
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { encodeBase64 } from '#lib/base64.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http/http.ts';

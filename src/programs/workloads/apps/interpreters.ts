@@ -1,7 +1,7 @@
 // The interpreters and build tools in language images. They support printing their version and a
 // few one-liners from tutorials; a stand-in replaces any other program.
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http/http.ts';

@@ -1,6 +1,6 @@
 // podinfo, the small server that projects use to demonstrate rollouts, probes and scaling, and
 // podcli, its probe.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { resolve } from '#wire/dns/dns-resolver.ts';

@@ -1,5 +1,5 @@
 // WordPress and the guestbook: pages that need a database and show an error without it.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { DnsError, resolve } from '#wire/dns/dns-resolver.ts';

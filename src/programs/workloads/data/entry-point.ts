@@ -1,5 +1,5 @@
 // Code shared by the entry points and tools of the official database images.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { usageExitCode } from '#client/options.ts';
 import { FlagError } from '#client/scan-flags.ts';
 import { imageProgram } from '#images/image-content.ts';

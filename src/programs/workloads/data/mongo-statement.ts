@@ -1,6 +1,6 @@
 // Parses the simulated mongosh statements: the usual probes, `use`, insert and find. It runs no
 // JavaScript.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 
 export type Document = Readonly<Record<string, unknown>>;
 

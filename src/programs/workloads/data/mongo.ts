@@ -1,5 +1,5 @@
 // mongod: databases of documents, with ping, insert and find.
-import { formatMicroTime } from '#api/meta/time.ts';
+import { formatMicroTime } from '#lib/time.ts';
 import { otherFlags, reportIgnored } from '#images/ignored-settings.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { imageProgram } from '#images/image-content.ts';

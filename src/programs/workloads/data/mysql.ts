@@ -1,7 +1,7 @@
 // mysqld (and mariadbd) with their tools: mysql, mysqladmin, healthcheck.sh.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { readOptions } from '#client/options.ts';
-import { formatMicroTime } from '#api/meta/time.ts';
+import { formatMicroTime } from '#lib/time.ts';
 import { otherFlags, reportIgnored } from '#images/ignored-settings.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';

@@ -1,7 +1,7 @@
 // postgres and its tools: psql, pg_isready, createdb.
-import { saysNotSimulated } from '#api/limits/not-simulated.ts';
+import { saysNotSimulated } from '#lib/not-simulated.ts';
 import { type Options, readOptions, refuseOption } from '#client/options.ts';
-import { formatMicroTime } from '#api/meta/time.ts';
+import { formatMicroTime } from '#lib/time.ts';
 import { otherFlags, reportIgnored } from '#images/ignored-settings.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';

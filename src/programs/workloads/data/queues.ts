@@ -1,7 +1,7 @@
 // Minimal memcached and RabbitMQ. They respond to their own tools and `nc`, and store a little
 // data.
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { formatMicroTime } from '#api/meta/time.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { formatMicroTime } from '#lib/time.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,5 +1,5 @@
 // Redis keys and their commonly used commands: strings, lists, sets, hashes and expiry.
-import { joinWildcards } from '#api/regex/wildcards.ts';
+import { joinWildcards } from '#lang/regex/wildcards.ts';
 
 /** `{ok}` is a status, `null` is nil; a string is a value. */
 export type Reply =

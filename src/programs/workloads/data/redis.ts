@@ -1,8 +1,8 @@
 // redis-server and redis-cli. Keys live in memory and in /data/dump.rdb; a replica follows its
 // master and rejects writes.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
-import { civilTime, formatMicroTime, months } from '#api/meta/time.ts';
+import { civilTime, formatMicroTime, months } from '#lib/time.ts';
 import { readOptions } from '#client/options.ts';
 import { reportIgnored } from '#images/ignored-settings.ts';
 import type { Host, Program } from '#kernel/host.ts';

@@ -1,5 +1,5 @@
 // RESP 2, the protocol of real Redis clients. Lengths count bytes.
-import { decodeUtf8, encodeUtf8 } from '#api/meta/base64.ts';
+import { decodeUtf8, encodeUtf8 } from '#lib/base64.ts';
 import type { Reply } from './redis-store.ts';
 
 export function encodeReply(reply: Reply): string {

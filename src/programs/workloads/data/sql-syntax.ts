@@ -1,6 +1,6 @@
 // Parses the simulated SQL: CREATE, INSERT and a plain SELECT. Anything else is reported as
 // unsupported, never as a syntax error.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 
 export type Value = string | number | null;
 export type Dialect = 'postgres' | 'mysql';

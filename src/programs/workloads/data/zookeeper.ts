@@ -1,6 +1,6 @@
 // ZooKeeper: a tree of nodes replicated on every server in the ensemble. A write goes to all
 // reachable peers; there is no quorum.
-import { formatMicroTime } from '#api/meta/time.ts';
+import { formatMicroTime } from '#lib/time.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,7 +1,7 @@
 // A stand-in's access to the API server. Its service account's permissions indicate what the real
 // program would do.
 import type { ResourceRule, SelfSubjectRulesReview } from '#api/generated/authorization-v1.ts';
-import { decodeBase64Url } from '#api/meta/base64.ts';
+import { decodeBase64Url } from '#lib/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { ignoring, isApiError, isRequestError } from '#client/api-error.ts';
 import type { ResourceRef } from '#client/contract.ts';

@@ -1,7 +1,7 @@
 // A stand-in's response to an admission request: it allows everything, and changes only an image
 // that no pod could start with.
 import type { Pod } from '#api/generated/core-v1.ts';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import { findKnownOperator } from './known-operators.ts';
 
 /**

@@ -1,6 +1,6 @@
 // Writes the stand-ins' CA into webhooks, conversion webhooks and APIServices that have no caBundle
 // yet, as operators do at startup.
-import { decodeBase64, encodeBase64 } from '#api/meta/base64.ts';
+import { decodeBase64, encodeBase64 } from '#lib/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { ResourceRef } from '#client/contract.ts';
 import { mergePatch, v1 } from '#client/resources.ts';

@@ -2,7 +2,7 @@
 // won't act on it.
 import { isConditionTrue, type Condition, setCondition } from '#api/meta/conditions.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { ignoring, isRequestError } from '#client/api-error.ts';
 import type { ResourceRef } from '#client/contract.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,7 +1,7 @@
 // Creates the Secrets and ConfigMaps that an operator would create at startup, with made-up
 // contents, so that its other pods can start.
 import type { Pod } from '#api/generated/core-v1.ts';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { ignoring, isAlreadyExists, isRequestError } from '#client/api-error.ts';
 import { refs } from '#client/resources.ts';

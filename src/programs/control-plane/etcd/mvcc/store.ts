@@ -1,6 +1,6 @@
 // Stores every version of every key since the last compaction. A revision identifies one change to
 // the whole store. Versions are shared by reference with their readers.
-import { partitionPoint } from '#api/meta/collections.ts';
+import { partitionPoint } from '#lib/collections.ts';
 import { hashBasis, hashText, mixHash } from '#kernel/hash.ts';
 import type { KeyValue, RangeRequest } from '#wire/etcd/etcd-rpc.ts';
 import { assert } from '#kernel/assert.ts';

@@ -2,7 +2,7 @@
 // containers, and enforces their bounds.
 import { podTotal, type ResourceKind } from '#api/core/pod-resources.ts';
 import type { Container, LimitRangeItem, PodSpec } from '#api/generated/core-v1.ts';
-import { omitEmpty } from '#api/meta/defined-fields.ts';
+import { omitEmpty } from '#lib/defined-fields.ts';
 import {
   canonicalQuantity,
   compareQuantity,

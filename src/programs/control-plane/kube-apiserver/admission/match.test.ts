@@ -1,6 +1,6 @@
 // Tests which requests a webhook or a policy applies to, and what it's told about them.
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import { cachesWith, user } from '../testing/literal-state.ts';
 import { isConfiguration, matchResources, ownResource } from './match.ts';
 import type { AdmissionContext, AdmissionRequest } from './plugin.ts';

@@ -1,6 +1,6 @@
 // NodeRestriction: a kubelet may change only its own node, lease and pods, and the status of their
 // volumes.
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { forbidden } from '../status.ts';
 import { nodeNameOf } from '../stages/user.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';

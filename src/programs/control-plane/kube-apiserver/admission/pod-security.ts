@@ -2,7 +2,7 @@
 // For workloads with a violating template, and for a namespace whose level is raised, it only
 // warns.
 import type { FieldError } from '#api/contract.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { ObjectMeta } from '#api/meta/object.ts';
 import { formatFieldError } from '../kind-registry.ts';
 import { forbidden, invalid } from '../status.ts';

@@ -1,6 +1,6 @@
 // ResourceQuota: checks an object's usage against its namespace's quotas and records it there
 // before the object is stored.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import {
   isInScopes,
   isTerminating,

@@ -1,5 +1,5 @@
 // RuntimeClass: a pod that references one inherits its overhead, node selector and tolerations.
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { forbidden, unknownError } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import {

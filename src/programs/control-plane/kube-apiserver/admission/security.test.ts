@@ -1,7 +1,7 @@
 // Tests the admission plugins that restrict kubelets and certificate requests, using handwritten
 // requests.
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import { admit, admitted } from '../testing/admit.ts';
 import { grantToAda, user } from '../testing/literal-state.ts';
 import {

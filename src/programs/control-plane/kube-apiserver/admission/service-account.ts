@@ -1,6 +1,6 @@
 // ServiceAccount: gives every pod a service account, and mounts its token, the cluster's CA and the
 // namespace as one projected volume.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { randomSuffix } from '#api/meta/names.ts';
 import type { Task } from '#kernel/task.ts';
 import { forbidden } from '../status.ts';

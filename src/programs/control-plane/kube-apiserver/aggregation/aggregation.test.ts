@@ -1,7 +1,7 @@
 // Tests an aggregated API server: its availability checks, its discovery, and proxying requests as
 // the calling user.
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { ApiClient, ResourceRef } from '#client/contract.ts';
 import type { Program } from '#kernel/host.ts';

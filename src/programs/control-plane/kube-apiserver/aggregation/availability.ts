@@ -3,7 +3,7 @@
 import type { APIService } from '#api/generated/apiregistration-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import { setCondition, type Condition } from '#api/meta/conditions.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';

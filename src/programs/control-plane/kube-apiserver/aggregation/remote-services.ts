@@ -1,8 +1,8 @@
 // The aggregated API servers: their group versions, availability and clients.
 import type { APIService } from '#api/generated/apiregistration-v1.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
-import { decodeBase64 } from '#api/meta/base64.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { decodeBase64 } from '#lib/base64.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Host, Mailbox } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { HttpClient } from '#wire/http/http-client.ts';

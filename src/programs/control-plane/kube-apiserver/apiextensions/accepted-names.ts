@@ -4,7 +4,7 @@ import type {
   CustomResourceDefinitionNames,
 } from '#api/generated/apiextensions-v1.ts';
 import type { Condition } from '#api/meta/conditions.ts';
-import { omitEmpty } from '#api/meta/defined-fields.ts';
+import { omitEmpty } from '#lib/defined-fields.ts';
 
 export interface NamesVerdict {
   readonly accepted: CustomResourceDefinitionNames;

@@ -2,7 +2,7 @@
 // itself.
 import { customKinds } from '#api/apiextensions/custom-kind.ts';
 import type { CustomResourceDefinition } from '#api/generated/apiextensions-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { ApiserverEvent } from '../events.ts';
 import type { Host } from '#kernel/host.ts';
 import { WebhookCaller } from '../admission/webhook/webhook-caller.ts';

@@ -3,9 +3,9 @@
 import { cleanupFinalizer } from '#api/apiextensions/finalizer.ts';
 import type { CustomResourceDefinition } from '#api/generated/apiextensions-v1.ts';
 import { setCondition, type Condition } from '#api/meta/conditions.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { ApiObject, ListOf } from '#api/meta/object.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { ApiError, ignoring, isNotFound } from '#client/api-error.ts';
 import type { Host, Mailbox } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

@@ -2,7 +2,7 @@
 // Requests, response checks and messages follow apiextensions-apiserver's
 // pkg/apiserver/conversion/webhook_converter.go.
 import type { CustomResourceDefinition } from '#api/generated/apiextensions-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { WebhookError, type WebhookCaller } from '../admission/webhook/webhook-caller.ts';

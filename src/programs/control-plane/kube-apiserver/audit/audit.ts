@@ -1,7 +1,7 @@
 // The audit log: writes one line of JSON to --audit-log-path for each request stage that the policy
 // selects.
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
-import { formatMicroTime } from '#api/meta/time.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
+import { formatMicroTime } from '#lib/time.ts';
 import type { Host } from '#kernel/host.ts';
 import { type HttpRequest, type HttpResponse, UnreadableBody } from '#wire/http/http.ts';
 import type { Config } from '../config.ts';

@@ -1,6 +1,6 @@
 // The audit policy (audit.k8s.io/v1), which decides how much of each request is logged. The first
 // matching rule wins.
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
 import type { RequestInfo } from '../request-info.ts';
 import type { User } from '../stages/user.ts';
 

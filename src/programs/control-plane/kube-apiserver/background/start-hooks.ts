@@ -1,6 +1,6 @@
 // Post-start hooks. They create the system namespaces, roles, priority classes, flow control
 // objects, the server's identity lease and its published configuration.
-import { formatMicroTime, formatTime } from '#api/meta/time.ts';
+import { formatMicroTime, formatTime } from '#lib/time.ts';
 import { isApiError } from '#client/api-error.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

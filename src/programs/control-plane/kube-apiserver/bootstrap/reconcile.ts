@@ -2,7 +2,7 @@
 // stay. An object whose annotation rbac.authorization.kubernetes.io/autoupdate is "false" is left
 // alone (k8s.io/component-helpers/auth/rbac/reconciliation).
 import type { PolicyRule } from '#api/generated/rbac-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { missingRules } from '../rbac/escalation.ts';
 import type { BootstrapObject } from './objects.ts';
 

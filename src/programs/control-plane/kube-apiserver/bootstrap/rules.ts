@@ -1,6 +1,6 @@
 // Helpers for writing RBAC rules: `may(read, apps, 'deployments')`.
 import type { PolicyRule } from '#api/generated/rbac-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 
 export const core = '';
 export const apps = 'apps';

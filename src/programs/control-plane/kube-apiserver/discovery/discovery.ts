@@ -1,9 +1,9 @@
 // The discovery documents: /api, /apis, each group version, and both at once (aggregated).
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { APIResource } from '#api/generated/meta-v1.ts';
-import { encodeBase64Bytes } from '#api/meta/base64.ts';
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
-import { sha256Hex } from '#api/meta/sha256.ts';
+import { encodeBase64Bytes } from '#lib/base64.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
+import { sha256Hex } from '#lib/sha256.ts';
 import { contentHash } from '#wire/http/cached-content.ts';
 import type { ResourceTable, ServedResource } from '../registry/resources.ts';
 import type { Remotes } from './remotes.ts';

@@ -1,6 +1,6 @@
 // The OpenAPI documents per group version. `api/` builds them on demand from the kinds' structure.
 import type { KindDeclaration } from '#api/contract.ts';
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
 import { openApiV2Protobuf } from '#api/openapi-protobuf.ts';
 import {
   openApiPathOf,

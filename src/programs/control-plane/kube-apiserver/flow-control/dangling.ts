@@ -1,6 +1,6 @@
 // Reports in each FlowSchema's status whether the priority level it references exists.
 import type { FlowSchema } from '#api/generated/flowcontrol-v1.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { isApiError } from '#client/api-error.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

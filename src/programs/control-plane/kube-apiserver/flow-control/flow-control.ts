@@ -1,7 +1,7 @@
 // API Priority and Fairness: each request belongs to a flow, each flow to a priority level, and a
 // level has a limited number of seats.
-import { ascending } from '#api/meta/order.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { ascending } from '#lib/order.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
 import type { FlowSchema, PriorityLevelConfigurationSpec } from '#api/generated/flowcontrol-v1.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,7 +1,7 @@
 // One priority level: a number of seats, and queues for waiting requests. Shuffle sharding keeps a
 // flooding flow out of most queues; the queue with the least work done is served next
 // (k8s.io/apiserver/pkg/util/flowcontrol/fairqueuing).
-import { fnv32a } from '#api/meta/hash.ts';
+import { fnv32a } from '#lib/hash.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task, Waiter } from '#kernel/task.ts';
 

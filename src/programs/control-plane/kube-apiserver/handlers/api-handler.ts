@@ -4,7 +4,7 @@ import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpResponse } from '#wire/http/http.ts';
 import type { StreamReply } from '#wire/http/http-server.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { resetFieldsOf, trackUpdate } from '#api/meta/patch/managed-fields.ts';
 import { specOf } from '../admission/plugin.ts';
 import { patchSchemaOf } from '../kind-registry.ts';

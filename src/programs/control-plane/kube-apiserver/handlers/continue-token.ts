@@ -1,5 +1,5 @@
 // The `continue` token of a paginated list, and the error for one that has expired.
-import { decodeBase64Url, encodeBase64Url } from '#api/meta/base64.ts';
+import { decodeBase64Url, encodeBase64Url } from '#lib/base64.ts';
 import { ApiError } from '#client/api-error.ts';
 import { badRequest, expired } from '../status.ts';
 import type { ListOptions } from './list-options.ts';

@@ -1,6 +1,6 @@
 // Special handling for built-in kinds: reviews, bindings, pod and service account subresources, and
 // the deletion of namespaces and CRDs.
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpResponse } from '#wire/http/http.ts';

@@ -1,9 +1,9 @@
 // Decodes a request body as the kind in the path. Format, type and field errors match the real
 // server's.
-import { hasDuplicateFields, orderOfFields } from '#api/meta/json-duplicates.ts';
-import { parseJson } from '#api/meta/parse-json.ts';
-import { duplicateKeysProblem } from '#api/yaml/duplicate-keys.ts';
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
+import { hasDuplicateFields, orderOfFields } from '#lang/json/json-duplicates.ts';
+import { parseJson } from '#lang/json/parse-json.ts';
+import { duplicateKeysProblem } from '#lang/yaml/duplicate-keys.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
 import { UnreadableBody } from '#wire/http/http.ts';
 import type { ApiError } from '#client/api-error.ts';
 import { decodeKind } from '../kind-registry.ts';

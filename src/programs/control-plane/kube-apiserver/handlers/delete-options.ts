@@ -1,6 +1,6 @@
 // Reads DeleteOptions from the body or, for old clients, from the query.
 import { decodeObject } from '#api/meta/decode.ts';
-import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, nonEmpty } from '#lib/defined-fields.ts';
 import type { ApiRequest, DeleteOptions } from '../registry/request.ts';
 import { badRequest } from '../status.ts';
 import { readBody } from './decode.ts';

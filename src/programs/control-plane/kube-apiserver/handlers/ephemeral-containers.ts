@@ -1,6 +1,6 @@
 // Updates of pods/ephemeralcontainers: containers can be added, but never changed or removed.
 import type { EphemeralContainer } from '#api/generated/core-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { Json } from '#api/meta/object.ts';
 import { forbidden, notFound, required, type FieldErrors } from '#api/validation/field-error.ts';
 import { specOf, withSpec } from '../admission/plugin.ts';

@@ -1,7 +1,7 @@
 // Checks a body's apiVersion and kind against the path. Errors match the real server's decoders.
 import type { FieldError } from '#api/contract.ts';
-import { bytesOfText, textOfBytes } from '#api/meta/byte-text.ts';
-import { jsonKindOf } from '#api/meta/go-value.ts';
+import { bytesOfText, textOfBytes } from '#lib/byte-text.ts';
+import { jsonKindOf } from '#lang/go/go-value.ts';
 import { findKindDefinition } from '#api/meta/structure.ts';
 import { invalid as invalidField } from '#api/validation/field-error.ts';
 import type { ApiError } from '#client/api-error.ts';

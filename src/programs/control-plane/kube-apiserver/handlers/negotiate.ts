@@ -1,7 +1,7 @@
 // Content negotiation by the Accept header: plain JSON, Table, metadata only, YAML.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Json, ListMeta } from '#api/meta/object.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import type { HttpResponse } from '#wire/http/http.ts';
 import type { ApiRequest } from '../registry/request.ts';
 import type { ServedResource } from '../registry/resources.ts';

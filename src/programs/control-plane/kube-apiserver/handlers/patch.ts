@@ -1,25 +1,25 @@
 // The four patch types, each as a function from the existing object to the new one.
 import { convertProblem } from '#api/meta/convert-problem.ts';
-import { goValue, jsonKindOf } from '#api/meta/go-value.ts';
-import { canonicalText } from '#api/meta/hash.ts';
-import { hasDuplicateFields, orderOfFields } from '#api/meta/json-duplicates.ts';
+import { goValue, jsonKindOf } from '#lang/go/go-value.ts';
+import { canonicalText } from '#lib/hash.ts';
+import { hasDuplicateFields, orderOfFields } from '#lang/json/json-duplicates.ts';
 import type { ApiObject, Json, ObjectMeta } from '#api/meta/object.ts';
-import { parseJson } from '#api/meta/parse-json.ts';
+import { parseJson } from '#lang/json/parse-json.ts';
 import { applyJsonPatch } from '#api/meta/patch/json-patch.ts';
 import { withLastApplied } from '#api/meta/patch/last-applied.ts';
 import { applyServerSide, resetFieldsOf } from '#api/meta/patch/managed-fields.ts';
 import type { PatchSchema } from '#api/meta/patch/schema.ts';
 import { typedProblems, typedProblemText } from '#api/meta/patch/typed-check.ts';
-import type { JsonObject } from '#api/meta/patch/values.ts';
+import type { JsonObject } from '#lib/json.ts';
 import { applyMergePatch } from '#api/meta/patch/merge-patch.ts';
 import {
   applyStrategicPatch,
   MissingMergeKey,
   StrategicPatchError,
 } from '#api/meta/patch/strategic.ts';
-import { formatTime } from '#api/meta/time.ts';
-import { duplicateKeysProblem } from '#api/yaml/duplicate-keys.ts';
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
+import { formatTime } from '#lib/time.ts';
+import { duplicateKeysProblem } from '#lang/yaml/duplicate-keys.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
 import { ApiError } from '#client/api-error.ts';
 import { patchSchemaOf } from '../kind-registry.ts';
 import type { ApiRequest } from '../registry/request.ts';

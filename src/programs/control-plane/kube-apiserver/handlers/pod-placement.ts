@@ -1,11 +1,11 @@
 // The pod subresources `binding` and `eviction`, which assign a pod to a node and evict it.
 import { isTerminalPhase } from '#api/core/pod-state.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { merged } from '#api/meta/merged.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { merged } from '#lib/merged.ts';
 import type { LabelSelector } from '#api/generated/meta-v1.ts';
 import { removeCondition, setCondition, type Condition } from '#api/meta/conditions.ts';
 import { matchesLabelSelector } from '#api/meta/labels.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,6 +1,6 @@
 // Subresources that the API server proxies: logs, exec, attach, port-forward and proxy.
 import { isTerminalPhase } from '#api/core/pod-state.ts';
-import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, nonEmpty } from '#lib/defined-fields.ts';
 import { ApiError } from '#client/api-error.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Host } from '#kernel/host.ts';

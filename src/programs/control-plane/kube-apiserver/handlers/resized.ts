@@ -3,14 +3,14 @@
 import { goDiff } from '#api/core/go-dump.ts';
 import { podQosClass } from '#api/core/pod-qos.ts';
 import type { Container, Pod, PodSpec } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { sameJson } from '#lib/equality.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
 import { forbidden, invalid, type FieldErrors } from '#api/validation/field-error.ts';
 import type { ServedResource } from '../registry/resources.ts';
 import { invalidObject } from '../registry/target.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 
 type Amounts = Readonly<Record<string, string>>;
 

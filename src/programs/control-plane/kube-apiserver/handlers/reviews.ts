@@ -1,9 +1,9 @@
 // The review kinds, which return a result but are not stored: self subject, access, rules and token
 // reviews.
 import type { KindDeclaration } from '#api/contract.ts';
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import type { HttpResponse } from '#wire/http/http.ts';
 import { fieldsOf, type Fields } from '../admission/plugin.ts';
 import { formatFieldError } from '../kind-registry.ts';

@@ -1,7 +1,7 @@
 // The scale subresource: a workload's desired and current replicas.
 import type { Scale } from '#api/generated/autoscaling-v1.ts';
 import type { LabelSelector } from '#api/generated/meta-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { formatSelector, mapToSelector, toSelector, type Labels } from '#api/meta/labels.ts';
 import { parseFieldPath, valueAt, withValueAt } from '#api/apiextensions/field-path.ts';
 import type { CustomKind, KindDeclaration } from '#api/contract.ts';

@@ -1,5 +1,5 @@
 // Selects the cached objects that a list or watch asks for.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ServedResource } from '../registry/resources.ts';
 import { convertVersions } from '../registry/storage-version.ts';

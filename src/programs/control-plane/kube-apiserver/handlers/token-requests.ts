@@ -1,7 +1,7 @@
 // serviceaccounts/token: a signed, expiring token, bound to a pod (and through it to a node), a
 // secret or a node.
-import { merged } from '#api/meta/merged.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { merged } from '#lib/merged.ts';
+import { formatTime } from '#lib/time.ts';
 import type { ApiError } from '#client/api-error.ts';
 import { randomUuid } from '#client/uuid.ts';
 import type { Host } from '#kernel/host.ts';

@@ -1,7 +1,7 @@
 // RBAC: finds the rules that apply to a user, through ClusterRoleBindings everywhere and
 // RoleBindings in a namespace.
 import type { PolicyRule, RoleBinding, Subject } from '#api/generated/rbac-v1.ts';
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
 import type { WatchCaches } from '../storage/watch-caches.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
 import { serviceAccountOf, type User } from '../stages/user.ts';

@@ -6,7 +6,7 @@ import type {
   MetricSpec,
   MetricStatus,
 } from '#api/generated/autoscaling-v2.ts';
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import { fieldsOf, type Fields } from '../admission/plugin.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 

@@ -1,7 +1,7 @@
 // Decides when a deletion removes an object: immediately, after a grace period, or once its
 // finalizers are gone.
 import { isTerminalPhase } from '#api/core/pod-state.ts';
-import { formatTime, parseTime } from '#api/meta/time.ts';
+import { formatTime, parseTime } from '#lib/time.ts';
 import { definitionsPrefix } from '../apiextensions/terminating.ts';
 import { conflict, notFound } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';

@@ -1,5 +1,5 @@
 // A request with the data that the server's stages add to it.
-import { memoize } from '#api/meta/memoize.ts';
+import { memoize } from '#lib/memoize.ts';
 import type { HttpRequest } from '#wire/http/http.ts';
 import type { RequestInfo } from '../request-info.ts';
 import type { User } from '../stages/user.ts';

@@ -2,7 +2,7 @@
 // all kinds share. Writes are optimistic.
 import type { Status } from '#api/meta/object.ts';
 import { generatedName } from '#api/meta/names.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { ApiError } from '#client/api-error.ts';
 import { randomUuid } from '#client/uuid.ts';
 import type { Host, Random } from '#kernel/host.ts';

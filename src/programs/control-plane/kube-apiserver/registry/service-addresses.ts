@@ -1,10 +1,10 @@
 // Cluster IPs and node ports of Services. Creating an IPAddress object allocates an address; node
 // ports are allocated in one bitmap.
 import type { ServiceCIDR } from '#api/generated/networking-v1.ts';
-import { decodeBase64Bytes, encodeBase64Bytes } from '#api/meta/base64.ts';
+import { decodeBase64Bytes, encodeBase64Bytes } from '#lib/base64.ts';
 import type { FieldError } from '#api/contract.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { randomUuid } from '#client/uuid.ts';
 import type { Host, Random } from '#kernel/host.ts';
 import { type Cidr, formatIpv4, parseCidr, parseIpv4 } from '#kernel/network/cidr.ts';

@@ -1,6 +1,6 @@
 // On creation, the server records the requesting user in a certificate signing request, ignoring
 // the client's claims, and clears its status.
-import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, nonEmpty } from '#lib/defined-fields.ts';
 import { fieldsOf, specOf, type Fields } from '../admission/plugin.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import type { ApiRequest } from './request.ts';

@@ -1,6 +1,6 @@
 // The metadata fields that only the server may set, or that it corrects.
 import type { StoredObject } from '../storage/watch-cache.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { withMeta, type ApiRequest } from './request.ts';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };

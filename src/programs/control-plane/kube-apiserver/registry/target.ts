@@ -1,6 +1,6 @@
 // The object that a request addresses, and how storage, admission and errors refer to it.
 import type { FieldError } from '#api/contract.ts';
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import type { Status } from '#api/meta/object.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { AdmissionRequest, Operation } from '../admission/plugin.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '#api/meta/base64.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { encodeBase64 } from '#lib/base64.ts';
+import { formatTime } from '#lib/time.ts';
 import type { Host } from '#kernel/host.ts';
 import { createRandom } from '#kernel/random.ts';
 import type { HttpRequest } from '#wire/http/http.ts';

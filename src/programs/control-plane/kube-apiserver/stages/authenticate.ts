@@ -1,8 +1,8 @@
 // Authentication: client certificate, then bearer token, then anonymous. An invalid credential gets
 // 401.
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { decodeBase64 } from '#api/meta/base64.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import { decodeBase64 } from '#lib/base64.ts';
+import { parseTime } from '#lib/time.ts';
 import type { Host } from '#kernel/host.ts';
 import type { HttpRequest } from '#wire/http/http.ts';
 import type { Peer } from '#wire/http/http-server.ts';

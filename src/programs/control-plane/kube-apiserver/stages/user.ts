@@ -1,5 +1,5 @@
 // The authenticated user, and the well-known users and groups.
-import { memoize } from '#api/meta/memoize.ts';
+import { memoize } from '#lib/memoize.ts';
 export interface User {
   readonly name: string;
   readonly uid?: string;

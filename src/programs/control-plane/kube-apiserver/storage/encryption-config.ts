@@ -1,5 +1,5 @@
 // Reads the --encryption-provider-config file, with the real server's errors.
-import { decodeBase64Bytes } from '#api/meta/base64.ts';
+import { decodeBase64Bytes } from '#lib/base64.ts';
 import type { KnownFile } from '#client/settings/known.ts';
 import { readSettingsFile } from '#client/settings/settings-file.ts';
 import { readRequiredFile } from '#client/settings/start.ts';

@@ -1,7 +1,7 @@
 // Encryption at rest. The prefixes, provider order and failures match upstream. The cipher is a
 // toy, like our TLS (decision 1).
 import { sha256 } from '@noble/hashes/sha2.js';
-import { decodeBase64Bytes, decodeUtf8, encodeBase64Bytes, encodeUtf8 } from '#api/meta/base64.ts';
+import { decodeBase64Bytes, decodeUtf8, encodeBase64Bytes, encodeUtf8 } from '#lib/base64.ts';
 import type { Host } from '#kernel/host.ts';
 import { EtcdError } from './etcd-error.ts';
 

@@ -1,7 +1,7 @@
 // An in-memory collection (an etcd key prefix), kept current by one etcd watch. It serves reads at
 // a revision and fans changes out to watchers. Watchers are indexed by selector (one name, one
 // node, one namespace, or all), so that a change is checked only against those that might match.
-import { partitionPoint } from '#api/meta/collections.ts';
+import { partitionPoint } from '#lib/collections.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task, Waiter } from '#kernel/task.ts';

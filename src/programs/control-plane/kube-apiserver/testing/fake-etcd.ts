@@ -1,6 +1,6 @@
 // A single-member, in-memory etcd for testing the API server alone. It supports ranges,
 // transactions, watches and leases that never expire.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type {

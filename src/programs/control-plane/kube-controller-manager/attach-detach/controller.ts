@@ -3,7 +3,7 @@
 // pkg/controller/volume/attachdetach/reconciler.
 import { isReady, isTerminal } from '#api/core/pod-state.ts';
 import type { Node, PersistentVolume, Pod } from '#api/generated/core-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { attachmentName, uniqueVolumeName, type CsiVolume } from '#api/storage/csi-names.ts';
 import type { VolumeAttachment } from '#api/generated/storage-v1.ts';
 import { mergePatch, refs } from '#client/resources.ts';

@@ -1,7 +1,7 @@
 // Signs kube-public/cluster-info with each bootstrap token, and deletes expired tokens.
-import { decodeBase64 } from '#api/meta/base64.ts';
+import { decodeBase64 } from '#lib/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import { ignoring, isConflict, isNotFound } from '#client/api-error.ts';
 import { RetryError } from '#client/controller.ts';
 import { refs } from '#client/resources.ts';

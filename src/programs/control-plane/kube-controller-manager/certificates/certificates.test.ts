@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestFacts } from '#api/certificates/request-facts.ts';
 import type { CertificateSigningRequest } from '#api/generated/certificates-v1.ts';
-import { encodeBase64 } from '#api/meta/base64.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { encodeBase64 } from '#lib/base64.ts';
+import { formatTime } from '#lib/time.ts';
 import { deletionReason } from './cleaner.ts';
 import { approvalSubresource, decideSigning } from './decide.ts';
 import { kubeletClientSigner, type SigningRequest } from './request.ts';

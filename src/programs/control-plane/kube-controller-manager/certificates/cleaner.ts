@@ -1,7 +1,7 @@
 // Deletes old requests: decided ones an hour after the decision, undecided ones after a day, and
 // signed ones as soon as their certificate expires.
-import { decodeBase64 } from '#api/meta/base64.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { decodeBase64 } from '#lib/base64.ts';
+import { parseTime } from '#lib/time.ts';
 import { ApiError } from '#client/api-error.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import { refs } from '#client/resources.ts';

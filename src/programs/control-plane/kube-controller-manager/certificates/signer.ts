@@ -1,6 +1,6 @@
 // Issues certificates from the cluster's CA for approved requests to the kubernetes.io signers, or
 // records why it can't.
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import type { RequestFacts } from '#api/certificates/request-facts.ts';
 import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,8 +1,8 @@
 // ClusterRoles with an aggregation rule (admin, edit, view) get the rules of all roles that its
 // selectors match.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { ClusterRole, PolicyRule } from '#api/generated/rbac-v1.ts';
-import { canonicalText } from '#api/meta/hash.ts';
+import { canonicalText } from '#lib/hash.ts';
 import { matchesSelector, toSelector } from '#api/meta/labels.ts';
 import { ignoring, isNotFound } from '#client/api-error.ts';
 import { refs } from '#client/resources.ts';

@@ -1,13 +1,13 @@
 // The CronJob controller: creates a Job whenever the schedule is due.
 import { formatTimeIn } from '#api/meta/time-zone.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Job, CronJob } from '#api/generated/batch-v1.ts';
 import type { ObjectReference } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { canonicalText } from '#api/meta/hash.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { canonicalText } from '#lib/hash.ts';
 import { controllerOf } from '#api/meta/owners.ts';
-import { formatTime, parseTime, rfc1123 } from '#api/meta/time.ts';
+import { formatTime, parseTime, rfc1123 } from '#lib/time.ts';
 import {
   isAlreadyExists,
   isNamespaceTerminating,

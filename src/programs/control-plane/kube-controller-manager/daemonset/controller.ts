@@ -1,9 +1,9 @@
 // The DaemonSet controller: runs one pod on every eligible node.
 import { isTerminating } from '#api/core/pod-state.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { ControllerRevision, DaemonSet } from '#api/generated/apps-v1.ts';
 import type { Pod, PodTemplateSpec } from '#api/generated/core-v1.ts';
-import { canonicalText } from '#api/meta/hash.ts';
+import { canonicalText } from '#lib/hash.ts';
 import { matchesSelector, toSelector } from '#api/meta/labels.ts';
 import { templateGenerationAnnotation } from '#api/meta/well-known.ts';
 import { isNamespaceTerminating, isNotFound } from '#client/api-error.ts';

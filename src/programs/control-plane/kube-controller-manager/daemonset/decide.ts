@@ -2,13 +2,13 @@
 // update may replace now.
 import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import { toleratesTaint } from '#api/core/tolerations.ts';
-import { append } from '#api/meta/collections.ts';
-import { ascending } from '#api/meta/order.ts';
-import { merged } from '#api/meta/merged.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { append } from '#lib/collections.ts';
+import { ascending } from '#lib/order.ts';
+import { merged } from '#lib/merged.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
 import type { DaemonSet, DaemonSetStatus } from '#api/generated/apps-v1.ts';
 import type { Node, Pod, PodSpec, Taint } from '#api/generated/core-v1.ts';
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import { scaled } from '#api/apps/rollout-limits.ts';
 import { requiredNodes } from '#api/core/node-selector.ts';
 import { isAvailable } from '../shared/pods.ts';

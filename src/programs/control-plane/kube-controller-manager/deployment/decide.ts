@@ -2,8 +2,8 @@
 // cleanup.
 import type { Deployment, ReplicaSet } from '#api/generated/apps-v1.ts';
 import type { PodTemplateSpec } from '#api/generated/core-v1.ts';
-import { canonicalText } from '#api/meta/hash.ts';
-import { ascending } from '#api/meta/order.ts';
+import { canonicalText } from '#lib/hash.ts';
+import { ascending } from '#lib/order.ts';
 import { lastAppliedAnnotation, revisionAnnotation } from '#api/meta/well-known.ts';
 import { computeFenceposts, isRollingUpdate, replicasOf } from '#api/apps/rollout-limits.ts';
 

@@ -6,7 +6,8 @@ import { isTerminal } from '#api/core/pod-state.ts';
 import type { Deployment, DeploymentStatus, ReplicaSet } from '#api/generated/apps-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { canonicalText, computePodTemplateHash } from '#api/meta/hash.ts';
+import { computePodTemplateHash } from '#api/meta/template-hash.ts';
+import { canonicalText } from '#lib/hash.ts';
 import { revisionAnnotation } from '#api/meta/well-known.ts';
 import {
   ignoring,

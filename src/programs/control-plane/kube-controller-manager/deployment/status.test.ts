@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Deployment, DeploymentStatus, ReplicaSet } from '#api/generated/apps-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { computeRolloutStatus, newCondition, progressCheckInMs } from './status.ts';
 
 /** It wants four pods, and may lack one. */

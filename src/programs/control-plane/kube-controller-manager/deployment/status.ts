@@ -6,8 +6,8 @@ import type {
   ReplicaSet,
 } from '#api/generated/apps-v1.ts';
 import { findCondition, removeCondition } from '#api/meta/conditions.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { parseTime } from '#lib/time.ts';
 import { sum, availableOf, actualOf } from './decide.ts';
 import { replicasOf, computeFenceposts } from '#api/apps/rollout-limits.ts';
 

@@ -1,6 +1,6 @@
 // How many disruptions a PodDisruptionBudget allows, on literals.
 import { expect, it } from 'vitest';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { reconcileOnce } from '../testing/reconcile-once.ts';
 import { startDisruptionController } from './controller.ts';
 

@@ -2,7 +2,7 @@
 import { isActive } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { keyOf } from '#client/informer.ts';
 import { refs, strategicPatch } from '#client/resources.ts';

@@ -1,5 +1,5 @@
 // The endpoints controller, kept for old clients. Newer ones read EndpointSlices.
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { Endpoints } from '#api/generated/core-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import { headlessLabel } from '#api/meta/well-known.ts';

@@ -7,9 +7,9 @@ import type {
   EndpointPort,
   EndpointSubset,
 } from '#api/generated/core-v1.ts';
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
-import { canonicalText } from '#api/meta/hash.ts';
-import { ascending } from '#api/meta/order.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
+import { canonicalText } from '#lib/hash.ts';
+import { ascending } from '#lib/order.ts';
 import { addressOf, findPort, canBeEndpoint } from '../shared/service-pods.ts';
 
 /** At most this many addresses; the rest are truncated, and an annotation records that. */

@@ -2,8 +2,8 @@
 // kube-proxy reads.
 import type { EndpointAddress } from '#api/generated/core-v1.ts';
 import type { Endpoint, EndpointSlice } from '#api/generated/discovery-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { canonicalText } from '#api/meta/hash.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { canonicalText } from '#lib/hash.ts';
 import { serviceNameLabel, sliceManagerLabel } from '#api/meta/well-known.ts';
 import {
   ignoring,

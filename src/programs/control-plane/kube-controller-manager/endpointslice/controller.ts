@@ -1,6 +1,6 @@
 // The EndpointSlice controller: lists each Service's pods in the slices that kube-proxy and CoreDNS
 // read.
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import { headlessLabel, serviceNameLabel, sliceManagerLabel } from '#api/meta/well-known.ts';

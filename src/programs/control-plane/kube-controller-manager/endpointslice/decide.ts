@@ -1,11 +1,11 @@
 // Computes a Service's EndpointSlices: every endpoint with its conditions, a hundred per slice.
 // Existing slices are left unchanged where possible.
 import { isReady, isTerminating } from '#api/core/pod-state.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { Node, Pod, Service } from '#api/generated/core-v1.ts';
 import type { Endpoint, EndpointSlice, EndpointPort } from '#api/generated/discovery-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { canonicalText } from '#api/meta/hash.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { canonicalText } from '#lib/hash.ts';
 import { hostnameFor } from '../endpoints/decide.ts';
 import { addressOf, findPort, canBeEndpoint } from '../shared/service-pods.ts';
 

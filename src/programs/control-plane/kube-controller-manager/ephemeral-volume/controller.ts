@@ -2,7 +2,7 @@
 // owned by the pod.
 import { isActive } from '#api/core/pod-state.ts';
 import type { PersistentVolumeClaimTemplate, Pod } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { isNamespaceTerminating } from '#client/api-error.ts';
 import { RetryError } from '#client/controller.ts';
 import { keyOf } from '#client/informer.ts';

@@ -1,6 +1,6 @@
 // The garbage collector: deletes objects whose last owner is gone, and completes foreground and
 // orphan deletions.
-import { omitEmpty } from '#api/meta/defined-fields.ts';
+import { omitEmpty } from '#lib/defined-fields.ts';
 import type { ApiObject, OwnerReference } from '#api/meta/object.ts';
 import { ApiError, ignoring, isConflict, isNotFound, isRequestError } from '#client/api-error.ts';
 import type { ResourceRef } from '#client/contract.ts';

@@ -6,7 +6,7 @@ import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { matchesSelector, toSelector } from '#api/meta/labels.ts';
 import { controllerOf } from '#api/meta/owners.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import { isNamespaceTerminating } from '#client/api-error.ts';
 import { keyOf } from '#client/informer.ts';
 import { refs } from '#client/resources.ts';

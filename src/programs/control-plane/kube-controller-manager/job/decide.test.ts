@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Job } from '#api/generated/batch-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import {
   backoffLeftMs,
   computeWantedActive,

@@ -4,8 +4,8 @@ import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import type { Job } from '#api/generated/batch-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { ascending } from '#api/meta/order.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { ascending } from '#lib/order.ts';
+import { parseTime } from '#lib/time.ts';
 
 export const trackingFinalizer = 'batch.kubernetes.io/job-tracking';
 export const indexAnnotation = 'batch.kubernetes.io/job-completion-index';

@@ -2,8 +2,8 @@
 // crash.
 import type { Job, JobCondition, JobStatus } from '#api/generated/batch-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
-import { canonicalText } from '#api/meta/hash.ts';
+import { definedFields, nonEmpty, omitEmpty } from '#lib/defined-fields.ts';
+import { canonicalText } from '#lib/hash.ts';
 import { isConflict, isNotFound } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { RetryError } from '#client/controller.ts';

@@ -3,9 +3,9 @@
 import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Pod, Namespace } from '#api/generated/core-v1.ts';
 import { setCondition, type Condition } from '#api/meta/conditions.ts';
-import { canonicalText } from '#api/meta/hash.ts';
+import { canonicalText } from '#lib/hash.ts';
 import type { ApiObject, ListOf } from '#api/meta/object.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import { ApiError, ignoring, isConflict, isNotFound } from '#client/api-error.ts';
 import type { ResourceRef } from '#client/contract.ts';
 import { RetryError } from '#client/controller.ts';

@@ -6,7 +6,7 @@ import type { ControllerContext } from '../shared/context.ts';
 import { CidrSet } from './cidr-set.ts';
 import { waitForSync } from '#client/informer.ts';
 import { cidrContains, parseCidr, type Cidr } from '#kernel/network/cidr.ts';
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 
 export function startNodeIpamController(context: ControllerContext): void {
   const clusterCidr = context.flags.get('cluster-cidr');

@@ -1,7 +1,7 @@
 // Manages the NoExecute taints of nodes that aren't ready. They're added at the rate that the zone
 // allows, and removed immediately.
 import type { Node, Taint } from '#api/generated/core-v1.ts';
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { notReadyTaint, unreachableTaint } from '#api/meta/well-known.ts';
 import { ignoring, isRequestError } from '#client/api-error.ts';

@@ -20,7 +20,7 @@ import {
 } from '#api/core/volume-match.ts';
 import { isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import { provisionedByAnnotation } from '#api/meta/well-known.ts';
-import { canonicalText } from '#api/meta/hash.ts';
+import { canonicalText } from '#lib/hash.ts';
 import { ignoring, isAlreadyExists, isConflict, isNotFound } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { RetryError } from '#client/controller.ts';

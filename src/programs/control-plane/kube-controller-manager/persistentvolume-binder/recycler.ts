@@ -1,6 +1,6 @@
 // The pod that empties a released volume whose reclaim policy is Recycle.
 import type { PersistentVolume, Pod } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 
 export const recyclerPrefix = 'recycler-for-';
 

@@ -1,7 +1,7 @@
 // Deletes leftover pods: finished pods beyond a limit, pods whose node is gone, and pods deleted
 // before they were scheduled.
 import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { isNotFound, isRequestError } from '#client/api-error.ts';

@@ -10,10 +10,10 @@ import type {
 } from '#api/generated/autoscaling-v2.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { setCondition } from '#api/meta/conditions.ts';
-import { canonicalText } from '#api/meta/hash.ts';
+import { canonicalText } from '#lib/hash.ts';
 import { matchesSelector, parseSelector, type Selector } from '#api/meta/labels.ts';
 import { formatQuantity, milliValue, quantityFromMilli } from '#api/meta/quantity.ts';
-import { parseDuration, parseTime } from '#api/meta/time.ts';
+import { parseDuration, parseTime } from '#lib/time.ts';
 import { ApiError, isConflict } from '#client/api-error.ts';
 import type { ApiClient, ResourceRef } from '#client/contract.ts';
 import { RetryError } from '#client/controller.ts';

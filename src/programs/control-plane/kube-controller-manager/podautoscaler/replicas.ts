@@ -4,7 +4,7 @@ import { isSidecar, podTotal } from '#api/core/pod-resources.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { milliValue } from '#api/meta/quantity.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 
 /** A pod's usage, in thousandths, as an average over `windowMs` that ended at `atMs`. */
 export interface PodMetric {

@@ -9,7 +9,7 @@ import {
   setCondition,
   type Condition,
 } from '#api/meta/conditions.ts';
-import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, nonEmpty, omitEmpty } from '#lib/defined-fields.ts';
 import { matchesMap, type Labels } from '#api/meta/labels.ts';
 import { compareForDeletion, isAvailable } from '../shared/pods.ts';
 

@@ -3,7 +3,7 @@
 import { isActive, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import type { Pod, PodResourceClaim, PodResourceClaimStatus } from '#api/generated/core-v1.ts';
 import type { ResourceClaim, ResourceClaimConsumerReference } from '#api/generated/resource-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { controllerOf } from '#api/meta/owners.ts';
 import {
   claimFinalizer,

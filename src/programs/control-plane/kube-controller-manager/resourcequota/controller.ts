@@ -9,8 +9,8 @@ import type {
   Service,
   Pod,
 } from '#api/generated/core-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
-import { canonicalText } from '#api/meta/hash.ts';
+import { sameJson } from '#lib/equality.ts';
+import { canonicalText } from '#lib/hash.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { countedResource, isInScopes, isTerminating, usageOf } from '#api/core/quota-usage.ts';
 import { addQuantity, formatQuantity, zeroQuantity, type Quantity } from '#api/meta/quantity.ts';

@@ -2,7 +2,7 @@
 import type { Condition } from '#api/generated/meta-v1.ts';
 import type { ServiceCIDR } from '#api/generated/networking-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import { maskIp, parseCidr, type Cidr } from '#api/networking/ip.ts';
 import { isConflict, isNotFound } from '#client/api-error.ts';
 import { RetryError } from '#client/controller.ts';

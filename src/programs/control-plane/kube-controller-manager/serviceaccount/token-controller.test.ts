@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decodeBase64 } from '#api/meta/base64.ts';
+import { decodeBase64 } from '#lib/base64.ts';
 import { decodeToken } from '#wire/security/service-account-token.ts';
 import { encodePrivateKey, publicKeyOf } from '#wire/security/tls-handshake.ts';
 import { kubeControllerManager } from '../main.ts';

@@ -1,7 +1,7 @@
 // Fills in Secrets of type kubernetes.io/service-account-token with a non-expiring token, the CA
 // certificate and the namespace, for as long as the service account exists.
 import type { Secret } from '#api/generated/core-v1.ts';
-import { decodeBase64, encodeBase64 } from '#api/meta/base64.ts';
+import { decodeBase64, encodeBase64 } from '#lib/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { serviceAccountNameAnnotation } from '#api/meta/well-known.ts';
 import { ignoring, isConflict, isNotFound } from '#client/api-error.ts';

@@ -3,7 +3,7 @@
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { controllerOf } from '#api/meta/owners.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import type { BaseClient } from '#client/base-client.ts';
 import type { ApiClient, ResourceRef, WorkQueue } from '#client/contract.ts';
 import {

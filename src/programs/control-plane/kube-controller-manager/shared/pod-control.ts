@@ -1,6 +1,6 @@
 // Creates and deletes pods for an owner, and records the Events.
 import type { Pod, PodTemplateSpec } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { ApiObject, OwnerReference } from '#api/meta/object.ts';
 import { isNotFound, isNamespaceTerminating } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { compareForDeletion } from './pods.ts';
 
 const nowMs = 1_800_000_000_000;

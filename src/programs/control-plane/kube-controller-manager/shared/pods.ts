@@ -2,7 +2,7 @@
 import { isReady } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 
 /** Whether the pod has been ready for at least `minReadySeconds`. */
 export function isAvailable(pod: Pod, minReadySeconds: number, wallMs: number): boolean {

@@ -1,8 +1,9 @@
 // ControllerRevisions: the history of templates that DaemonSets and StatefulSets keep.
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { ControllerRevision } from '#api/generated/apps-v1.ts';
 import type { PodTemplateSpec } from '#api/generated/core-v1.ts';
-import { canonicalText, computePodTemplateHash } from '#api/meta/hash.ts';
+import { computePodTemplateHash } from '#api/meta/template-hash.ts';
+import { canonicalText } from '#lib/hash.ts';
 import type { ApiObject, OwnerReference } from '#api/meta/object.ts';
 import { ignoring, isAlreadyExists, isNotFound } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';

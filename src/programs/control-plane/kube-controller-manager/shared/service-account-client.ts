@@ -2,7 +2,7 @@
 // (--use-service-account-credentials): it asks for a token when it is first used, and again before
 // the token expires. All controllers share one connection, as client-go's transports do.
 import type { TokenRequest } from '#api/generated/authentication-v1.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import { ignoring, isAlreadyExists, isNotFound, isUnauthorized } from '#client/api-error.ts';
 import { BaseClient } from '#client/base-client.ts';
 import type { ApiClient, ApiStream, RequestOptions } from '#client/contract.ts';

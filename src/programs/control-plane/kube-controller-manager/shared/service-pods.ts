@@ -2,7 +2,7 @@
 // state.
 import { isSidecar } from '#api/core/pod-resources.ts';
 import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import type { Informer, WorkQueue } from '#client/contract.ts';

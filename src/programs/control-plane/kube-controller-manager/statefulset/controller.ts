@@ -2,8 +2,8 @@
 import type { ControllerRevision, StatefulSet } from '#api/generated/apps-v1.ts';
 import type { Pod, PodTemplateSpec } from '#api/generated/core-v1.ts';
 import { reportHold } from '#wire/waits.ts';
-import { omitEmpty } from '#api/meta/defined-fields.ts';
-import { canonicalText } from '#api/meta/hash.ts';
+import { omitEmpty } from '#lib/defined-fields.ts';
+import { canonicalText } from '#lib/hash.ts';
 import { matchesSelector, toSelector } from '#api/meta/labels.ts';
 import { isAlreadyExists, isNotFound, isRequestError } from '#client/api-error.ts';
 import { isRetriable, RetryError } from '#client/controller.ts';

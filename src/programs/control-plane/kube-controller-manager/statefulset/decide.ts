@@ -3,7 +3,7 @@
 import { isActive, isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import type { StatefulSet, StatefulSetStatus } from '#api/generated/apps-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { OwnerReference } from '#api/meta/object.ts';
 import type { Hold } from '#wire/waits.ts';
 import { ownerRef } from '../shared/objects.ts';

@@ -1,7 +1,7 @@
 // A fake API server with fake kubelets, for the controllers' tests. It stores, lists, watches and
 // patches, and logs every request.
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
+import { formatTime } from '#lib/time.ts';
 import { createWorld } from '#kernel/create-world.ts';
 import type { Host, Mailbox, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

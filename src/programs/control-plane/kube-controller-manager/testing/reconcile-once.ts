@@ -1,5 +1,5 @@
 // Runs one reconcile of one controller on literal objects, without a server or a clock.
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { parseFlags } from '#client/flags.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';

@@ -1,6 +1,6 @@
 // Deletes finished Jobs when their ttlSecondsAfterFinished has passed.
 import type { Job } from '#api/generated/batch-v1.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import { isNotFound } from '#client/api-error.ts';
 import { keyOf } from '#client/informer.ts';
 import { refs } from '#client/resources.ts';

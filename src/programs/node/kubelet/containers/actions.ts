@@ -1,7 +1,7 @@
 // Computes the actions that bring a pod's sandbox and containers in line with its spec, like
 // kuberuntime's computePodActions.
 import { isSidecar } from '#api/core/pod-resources.ts';
-import { merged } from '#api/meta/merged.ts';
+import { merged } from '#lib/merged.ts';
 import type { Container, Pod } from '#api/generated/core-v1.ts';
 import type { ContainerStatus } from '#wire/node/cri.ts';
 import {

@@ -1,10 +1,10 @@
 // Builds the CRI sandbox and container configs from a pod spec.
 import { capabilityMask } from '#api/core/capabilities.ts';
 import { expandVariables } from '#api/core/expand-variables.ts';
-import { shared } from '#api/meta/memoize.ts';
-import { merged } from '#api/meta/merged.ts';
+import { shared } from '#lib/memoize.ts';
+import { merged } from '#lib/merged.ts';
 import type { Container, Pod } from '#api/generated/core-v1.ts';
-import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, nonEmpty, omitEmpty } from '#lib/defined-fields.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
 import type { ContainerConfig, PodSandboxConfig } from '#wire/node/cri.ts';
 import { hashContainer } from './actions.ts';

@@ -1,7 +1,7 @@
 // Starts a pod's containers, unless they have to wait for a crash backoff, an image or the Service
 // variables. The cause becomes the container's waiting reason.
 import { isSidecar } from '#api/core/pod-resources.ts';
-import { merged } from '#api/meta/merged.ts';
+import { merged } from '#lib/merged.ts';
 import type { Container, EphemeralContainer, Pod } from '#api/generated/core-v1.ts';
 import type { PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

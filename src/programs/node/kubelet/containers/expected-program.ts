@@ -3,7 +3,7 @@
 import { isSidecar } from '#api/core/pod-resources.ts';
 import { standInPrefix } from '#api/core/stand-in-annotations.ts';
 import type { Container, Pod, Probe, Service } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { ExpectedProgram } from '#wire/node/cri.ts';
 import { wantsNonRoot } from './container-config.ts';
 import { resolvePort } from './handlers.ts';

@@ -1,7 +1,7 @@
 // Runs one probe or lifecycle hook (http, tcp, exec, grpc or sleep), with the messages that the
 // kubelet reports.
 import { expandVariables } from '#api/core/expand-variables.ts';
-import { memoize } from '#api/meta/memoize.ts';
+import { memoize } from '#lib/memoize.ts';
 import type {
   Container,
   HTTPGetAction,

@@ -3,8 +3,8 @@
 import type { Container, Pod } from '#api/generated/core-v1.ts';
 import type { Latch, PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
-import { formatDuration } from '#api/meta/time.ts';
-import { decodeBase64 } from '#api/meta/base64.ts';
+import { formatDuration } from '#lib/time.ts';
+import { decodeBase64 } from '#lib/base64.ts';
 import type { ImageRecord, PullImageRequest } from '#wire/node/cri.ts';
 import { parseImageName } from '#wire/images/image-name.ts';
 import { endWait, startWait } from '#wire/waits.ts';

@@ -1,6 +1,6 @@
 // The kubelet's CRI client, with a cache of all sandboxes and containers that container events keep
 // up to date (evented PLEG).
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
 import type { PrivilegedHost } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';

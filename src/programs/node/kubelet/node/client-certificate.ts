@@ -3,10 +3,10 @@
 // rotateCertificates: requests to kubernetes.io/kube-apiserver-client-kubelet, the newest pair in
 // kubelet-client-current.pem.
 import type { CertificateSigningRequest } from '#api/generated/certificates-v1.ts';
-import { decodeBase64, encodeBase64 } from '#api/meta/base64.ts';
+import { decodeBase64, encodeBase64 } from '#lib/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { formatTime } from '#api/meta/time.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { formatTime } from '#lib/time.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { isApiError } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { loadKubeconfig } from '#client/kubeconfig.ts';

@@ -1,12 +1,12 @@
 // Registers the node, renews its lease every 10 s, and keeps its status up to date.
-import { merged } from '#api/meta/merged.ts';
+import { merged } from '#lib/merged.ts';
 import type { Lease } from '#api/generated/coordination-v1.ts';
 import type { Node, NodeStatus } from '#api/generated/core-v1.ts';
 import { klog } from '#client/klog.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
 import type { PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
-import { formatMicroTime } from '#api/meta/time.ts';
+import { formatMicroTime } from '#lib/time.ts';
 import {
   ignoring,
   isAlreadyExists,
@@ -18,7 +18,7 @@ import type { KubeletEvent } from '../events.ts';
 import type { KubeletContext } from '../context.ts';
 import { computeNodeStatus, hasNodeChanged, initialNode, type NodeFacts } from './node-status.ts';
 import { diffStatus } from '../status/status-patch.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { Images } from '../containers/images.ts';
 import type { EvictionManager } from './eviction.ts';
 import type { PodWorker } from '../pods/pod-worker.ts';

@@ -1,7 +1,7 @@
 // What the kubelet reports about its node, on literals.
 import { expect, it } from 'vitest';
 import type { NodeStatus } from '#api/generated/core-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { computeNodeStatus, hasNodeChanged, type NodeFacts } from './node-status.ts';
 
 const start = '2026-01-01T00:00:00Z';

@@ -1,9 +1,9 @@
 // Computes the node's status.
 import type { Node, NodeCondition, NodeStatus } from '#api/generated/core-v1.ts';
 import { extendedResources } from '#api/core/extended-resources.ts';
-import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, nonEmpty } from '#lib/defined-fields.ts';
 import { canonicalQuantity } from '#api/meta/quantity.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import type { ImageRecord } from '#wire/node/cri.ts';
 import type { KubeletConfig } from '../config.ts';
 import { rootDisk } from '#images/root-disk.ts';

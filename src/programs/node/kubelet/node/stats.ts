@@ -1,6 +1,6 @@
 // Computes the resource usage of a node's containers from the runtime's statistics, and summarizes
 // it.
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ContainerStatus } from '#wire/node/cri.ts';
 import type { Kubelet } from '../kubelet.ts';

@@ -19,7 +19,7 @@ import { decideVictims } from './preemption.ts';
 import { PodProbes } from '../containers/probes.ts';
 import { PodResources } from './resize.ts';
 import { RuntimeFailure } from '../containers/runtime-client.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { containerNamed, isStaticPod, podKey, uidOf } from '../types.ts';
 import { PodVolumes, podFolder } from '../volumes/volumes.ts';
 import type { PodOwner } from './pod-owner.ts';

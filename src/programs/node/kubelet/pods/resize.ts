@@ -3,10 +3,10 @@
 import { podQosClass } from '#api/core/pod-qos.ts';
 import { amountOf, requestedAmounts } from '#api/core/pod-resources.ts';
 import type { Container, Pod, PodCondition } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { milliValue, wholeValue } from '#api/meta/quantity.ts';
 import type { ContainerResources } from '#wire/node/cri.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 
 type Resources = NonNullable<Container['resources']>;
 

@@ -1,11 +1,11 @@
 // Static pods: every file in the manifests folder is a pod on this node, with or without an API
 // server.
 import type { Container, Pod, Probe } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { tryParseYaml } from '#api/yaml/parse-yaml.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { tryParseYaml } from '#lang/yaml/parse-yaml.ts';
 import type { Task } from '#kernel/task.ts';
 import { digest } from '#wire/security/tls-handshake.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import type { Kubelet } from '../kubelet.ts';
 import { hashAnnotation, podKey, seenAnnotation, sourceAnnotation, uidOf } from '../types.ts';
 import { podKind } from '#api/core/pod.ts';

@@ -11,9 +11,9 @@ import type {
   PodStatus,
 } from '#api/generated/core-v1.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
-import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
-import { ascending } from '#api/meta/order.ts';
-import { formatTime, parseTime } from '#api/meta/time.ts';
+import { definedFields, nonEmpty, omitEmpty } from '#lib/defined-fields.ts';
+import { ascending } from '#lib/order.ts';
+import { formatTime, parseTime } from '#lib/time.ts';
 import type { ContainerStatus as RuntimeStatus } from '#wire/node/cri.ts';
 import { decideRestart, decideRestartAll } from '../containers/actions.ts';
 import {

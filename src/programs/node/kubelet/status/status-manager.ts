@@ -2,7 +2,7 @@
 // When a pod that is being deleted has terminated, it removes the pod from the API.
 import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Pod, PodStatus } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
 import type { Mailbox, PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

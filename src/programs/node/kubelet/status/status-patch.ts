@@ -1,6 +1,6 @@
 // Computes the strategic merge patch between two statuses, like client-go's CreateTwoWayMergePatch
 // for the lists in a status.
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 
 type JsonObject = Readonly<Record<string, unknown>>;
 type MergeKey = 'type' | 'ip';

@@ -1,7 +1,7 @@
 // The links that the kubelet keeps on a node: `..data` in the volumes that it writes, and
 // /var/log/containers. They are computed when a shell reads them, so they cost nothing per pod.
 // Source: kubernetes pkg/volume/util/atomic_writer.go, pkg/kubelet/kuberuntime/legacy.go.
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { hashText } from '#kernel/hash.ts';
 import type { ComputedFiles } from '#kernel/host.ts';
 import type { ContainerStatus } from '#wire/node/cri.ts';

@@ -1,6 +1,6 @@
 // A pod's host name and its /etc/hosts.
 import type { Pod } from '#api/generated/core-v1.ts';
-import { memoize } from '#api/meta/memoize.ts';
+import { memoize } from '#lib/memoize.ts';
 import type { KubeletContext } from '../context.ts';
 
 const standardEntries =

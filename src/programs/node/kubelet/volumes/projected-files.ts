@@ -2,7 +2,7 @@
 // service account tokens.
 import type { TokenRequest } from '#api/generated/authentication-v1.ts';
 import type { DownwardAPIVolumeFile, KeyToPath, Pod, Volume } from '#api/generated/core-v1.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import { isRequestError } from '#client/api-error.ts';
 import { refs } from '#client/resources.ts';
 import type { PrivilegedHost } from '#kernel/host.ts';

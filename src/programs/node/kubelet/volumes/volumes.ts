@@ -8,7 +8,7 @@ import type {
   PersistentVolume,
   PersistentVolumeClaim,
 } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
 import { isRequestError } from '#client/api-error.ts';
 import { refs } from '#client/resources.ts';

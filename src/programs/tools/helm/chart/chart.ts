@@ -1,7 +1,6 @@
 // Reads a chart, with its subcharts, from a folder or an archive.
-import { jsonKindOf } from '#api/meta/go-value.ts';
-import { fromJson, isDict, type Dict } from '#api/template/values.ts';
-import { tryParseYaml } from '#api/yaml/parse-yaml.ts';
+import type { Dict } from '#lang/template/values.ts';
+import { tryParseYaml } from '#lang/yaml/parse-yaml.ts';
 import type { Disk } from '#kernel/host.ts';
 import { gunzip, gzip } from '#wire/files/gzip.ts';
 import { readArchive, writeArchive } from '#wire/files/tar.ts';
@@ -10,6 +9,7 @@ import * as v from 'valibot';
 import { HelmError } from '../errors.ts';
 import { baseName, cleanPath, filesBelow, globMatcher, type Files } from '../files.ts';
 import { parseVersion } from '../semver.ts';
+import { parseValues } from './values-file.ts';
 
 /** Helm reads `appVersion: 2` as a string. */
 const text = v.pipe(v.union([v.string(), v.number(), v.boolean()]), v.transform(String));
@@ -55,21 +55,6 @@ export interface Chart {
   /** All files, including those of the subcharts. */
   readonly files: Files;
   readonly subcharts: readonly Chart[];
-}
-
-/**
- * Helm reads every number in a values file as a float. `context` is the prefix for error messages.
- */
-export function parseValues(yaml: string, context: string): Dict {
-  const { value, problem } = tryParseYaml(yaml);
-  if (problem !== undefined)
-    throw new HelmError(`${context}: error converting YAML to JSON: ${problem.message}`);
-
-  const values = fromJson(value ?? {}, 'float64');
-  if (isDict(values)) return values;
-  throw new HelmError(
-    `${context}: json: cannot unmarshal ${jsonKindOf(value)} into Go value of type map[string]interface {}`,
-  );
 }
 
 /**

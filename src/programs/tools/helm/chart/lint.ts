@@ -1,6 +1,6 @@
 // The `helm lint` findings for one chart.
 import { validateName } from '#api/meta/names.ts';
-import type { Dict } from '#api/template/values.ts';
+import type { Dict } from '#lang/template/values.ts';
 import type { Host } from '#kernel/host.ts';
 import { HelmError } from '../errors.ts';
 import { baseName, type Files } from '../files.ts';

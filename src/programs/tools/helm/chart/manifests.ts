@@ -1,9 +1,9 @@
 // Splits rendered templates into documents, separates the hooks, and sorts the rest into install
 // order.
-import { jsonKindOf } from '#api/meta/go-value.ts';
+import { jsonKindOf } from '#lang/go/go-value.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { ascending } from '#api/meta/order.ts';
-import { tryParseYaml } from '#api/yaml/parse-yaml.ts';
+import { ascending } from '#lib/order.ts';
+import { tryParseYaml } from '#lang/yaml/parse-yaml.ts';
 import { HelmError } from '../errors.ts';
 import type { Files } from '../files.ts';
 import type { Hook } from '../release/release.ts';

@@ -8,7 +8,7 @@ import {
   withMethods,
   type Dict,
   type Value,
-} from '#api/template/values.ts';
+} from '#lang/template/values.ts';
 import { baseName, globMatcher, toBase64, type Files } from '../files.ts';
 import { toYaml } from '../functions/formats.ts';
 import { parseVersion } from '../semver.ts';

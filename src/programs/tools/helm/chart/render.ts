@@ -1,7 +1,7 @@
 // Renders the templates of a chart and its subcharts.
-import { ascending } from '#api/meta/order.ts';
-import { ParseError } from '#api/template/lexer.ts';
-import { ExecError, Templates } from '#api/template/template.ts';
+import { ascending } from '#lib/order.ts';
+import { ParseError } from '#lang/template/lexer.ts';
+import { ExecError, Templates } from '#lang/template/template.ts';
 import {
   CallError,
   dictOf,
@@ -12,7 +12,7 @@ import {
   withMethods,
   type Dict,
   type Funcs,
-} from '#api/template/values.ts';
+} from '#lang/template/values.ts';
 import type { Host } from '#kernel/host.ts';
 import { HelmError } from '../errors.ts';
 import { baseName, type Files } from '../files.ts';

@@ -1,10 +1,10 @@
 // Checks values against a chart's values.schema.json, with Helm's messages. It supports the
 // keywords in `Schema`, and warns about the others.
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { sameJson } from '#api/meta/equality.ts';
-import { compileRegex } from '#api/regex/regex.ts';
-import { isDict, toJson, type Dict } from '#api/template/values.ts';
-import { tryParseYaml } from '#api/yaml/parse-yaml.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { sameJson } from '#lib/equality.ts';
+import { compileRegex } from '#lang/regex/regex.ts';
+import { isDict, toJson, type Dict } from '#lang/template/values.ts';
+import { tryParseYaml } from '#lang/yaml/parse-yaml.ts';
 import * as v from 'valibot';
 import type { Host } from '#kernel/host.ts';
 import { HelmError } from '../errors.ts';

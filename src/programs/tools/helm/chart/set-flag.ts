@@ -1,5 +1,5 @@
 // The syntax of `--set`: `a.b=1,list[0].name=x,hosts={a,b},escaped\.key=y`.
-import { isDict, isList, type Dict, type Value } from '#api/template/values.ts';
+import { isDict, isList, type Dict, type Value } from '#lang/template/values.ts';
 import { HelmError } from '../errors.ts';
 
 const maxIndex = 65536;

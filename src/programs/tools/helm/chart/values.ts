@@ -1,21 +1,8 @@
 // Determines which subcharts are enabled, and merges the user's values into each chart's defaults.
-import { deepCopy, isDict, isNil, type Dict, type Value } from '#api/template/values.ts';
+import { deepCopy, isDict, isNil, type Dict, type Value } from '#lang/template/values.ts';
 import { HelmError } from '../errors.ts';
 import type { Chart, Dependency } from './chart.ts';
-
-/**
- * Returns a copy of `base`, overridden by `over`. Maps are merged; any other value, including null,
- * replaces the old one.
- */
-export function overlay(base: Dict, over: Dict): Dict {
-  const result = deepCopy(base);
-  for (const [key, value] of over) {
-    const below = result.get(key);
-    result.set(key, isDict(below) && isDict(value) ? overlay(below, value) : deepCopy(value));
-  }
-
-  return result;
-}
+import { overlay } from './values-file.ts';
 
 const dictAt = (values: Dict, key: string): Dict => {
   const found = values.get(key);

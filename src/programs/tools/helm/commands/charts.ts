@@ -1,6 +1,6 @@
 // The commands that work on a chart without a cluster: create, template, lint, show, package and
 // dependency.
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import type { Task } from '#kernel/task.ts';
 import { flag } from '#client/pflag.ts';
 import { archiveName, loadChart, pack, readChartFiles, type Chart } from '../chart/chart.ts';

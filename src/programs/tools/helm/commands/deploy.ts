@@ -1,10 +1,10 @@
 // The commands that change a release: install, upgrade, rollback, uninstall and test.
-import type { Dict } from '#api/template/values.ts';
+import type { Dict } from '#lang/template/values.ts';
 import { resourcePath } from '#client/base-client.ts';
 import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import { flag } from '#client/pflag.ts';
-import { overlay } from '../chart/values.ts';
+import { overlay } from '../chart/values-file.ts';
 import { outputFlag, type Command, type Helm } from '../command.ts';
 import { explained, failureOf, HelmError } from '../errors.ts';
 import {

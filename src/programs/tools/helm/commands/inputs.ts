@@ -1,12 +1,13 @@
 // Resolves the chart and values specified on the command line.
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { fromJson, type Dict, type Value } from '#api/template/values.ts';
-import { tryParseYaml } from '#api/yaml/parse-yaml.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { fromJson, type Dict, type Value } from '#lang/template/values.ts';
+import { tryParseYaml } from '#lang/yaml/parse-yaml.ts';
 import type { Task } from '#kernel/task.ts';
 import { flag } from '#client/pflag.ts';
-import { loadChart, parseValues, readChartFiles, type Chart } from '../chart/chart.ts';
+import { loadChart, readChartFiles, type Chart } from '../chart/chart.ts';
 import { applyAssignments, setValue, typedValue } from '../chart/set-flag.ts';
-import { overlay, resolveSubcharts } from '../chart/values.ts';
+import { resolveSubcharts } from '../chart/values.ts';
+import { overlay, parseValues } from '../chart/values-file.ts';
 import type { Helm } from '../command.ts';
 import { HelmError } from '../errors.ts';
 import { absolute, baseName } from '../files.ts';

@@ -1,9 +1,9 @@
 // The commands that read releases: list, status, history and get.
-import { ascending } from '#api/meta/order.ts';
-import { formatTime, parseTime } from '#api/meta/time.ts';
-import { compileRegex } from '#api/regex/regex.ts';
-import { toJson } from '#api/template/values.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { ascending } from '#lib/order.ts';
+import { formatTime, parseTime } from '#lib/time.ts';
+import { compileRegex } from '#lang/regex/regex.ts';
+import { toJson } from '#lang/template/values.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { ignoring, isNotFound } from '#client/api-error.ts';
 import { resourcePath } from '#client/base-client.ts';
 import { refs } from '#client/resources.ts';

@@ -1,6 +1,6 @@
 // The commands for repositories: repo, search and pull.
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { ascending } from '#api/meta/order.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { ascending } from '#lib/order.ts';
 import { flag } from '#client/pflag.ts';
 import { archiveName, pack } from '../chart/chart.ts';
 import { columns, outputFlag, type Command, type Helm } from '../command.ts';

@@ -10,7 +10,7 @@ import {
   Struct,
   type Funcs,
   type Value,
-} from '#api/template/values.ts';
+} from '#lang/template/values.ts';
 import type { Host } from '#kernel/host.ts';
 import {
   type Authority,

@@ -1,5 +1,5 @@
 // Sprig's functions for lists, dictionaries, defaults and types.
-import { show } from '#api/template/format.ts';
+import { show } from '#lang/template/format.ts';
 import {
   CallError,
   deepCopy,
@@ -12,8 +12,8 @@ import {
   sortedEntries,
   Struct,
   variadic,
-} from '#api/template/values.ts';
-import type { Dict, Func, Funcs, Value } from '#api/template/values.ts';
+} from '#lang/template/values.ts';
+import type { Dict, Func, Funcs, Value } from '#lang/template/values.ts';
 import { toInteger } from './numbers.ts';
 
 function kindOf(value: Value): string {

@@ -2,9 +2,9 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { bytesOfText } from '#api/meta/byte-text.ts';
-import { goJson, goJsonIndent } from '#api/meta/go-text.ts';
-import { jsonKindOf } from '#api/meta/go-value.ts';
+import { bytesOfText } from '#lib/byte-text.ts';
+import { goJson, goJsonIndent } from '#lang/go/go-text.ts';
+import { jsonKindOf } from '#lang/go/go-value.ts';
 import {
   CallError,
   dictOf,
@@ -15,10 +15,11 @@ import {
   Struct,
   toJson,
   withMethods,
-} from '#api/template/values.ts';
-import type { Func, Funcs, Value } from '#api/template/values.ts';
-import { parseYaml, YamlError } from '#api/yaml/parse-yaml.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+} from '#lang/template/values.ts';
+import type { Func, Funcs, Value } from '#lang/template/values.ts';
+import { JsonTooDeep, parseJson } from '#lang/json/parse-json.ts';
+import { parseYaml, YamlError } from '#lang/yaml/parse-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { fromBase64, toBase64 } from '../files.ts';
 import { compareVersions, parseRange, parseVersion, type Version } from '../semver.ts';
 
@@ -48,7 +49,8 @@ function reader(parse: (text: string) => unknown, shape: 'map' | 'list'): Func {
         return failed(`error converting YAML to JSON: ${error.message}`);
       // Use a fixed message, because each JavaScript engine has its own and a run must be
       // deterministic.
-      if (error instanceof SyntaxError) return failed('invalid JSON');
+      if (error instanceof SyntaxError || error instanceof JsonTooDeep)
+        return failed('invalid JSON');
       throw error;
     }
   });
@@ -120,8 +122,8 @@ export const formatFunctions: Funcs = {
   toPrettyJson: func(['any'], (value) => goJsonIndent(toJson(value), true, '  ')),
   fromYaml: reader(parseYaml, 'map'),
   fromYamlArray: reader(parseYaml, 'list'),
-  fromJson: reader(JSON.parse, 'map'),
-  fromJsonArray: reader(JSON.parse, 'list'),
+  fromJson: reader(parseJson, 'map'),
+  fromJsonArray: reader(parseJson, 'list'),
   b64enc: func(['string'], toBase64),
   b64dec: func(
     ['string'],

@@ -1,6 +1,6 @@
 // All the Sprig functions that Helm offers: those we implement, and those we reject by name.
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { parseTime } from '#lib/time.ts';
 import {
   CallError,
   func,
@@ -9,7 +9,7 @@ import {
   type Func,
   type Funcs,
   type Value,
-} from '#api/template/values.ts';
+} from '#lang/template/values.ts';
 import type { Host } from '#kernel/host.ts';
 import { randomUuid } from '#client/uuid.ts';
 import { formatLayout, timeLayouts } from '../time.ts';

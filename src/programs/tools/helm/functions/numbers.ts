@@ -1,6 +1,6 @@
 // Sprig's arithmetic. It accepts any value, and treats non-numbers as 0.
-import { parseGoInteger } from '#api/template/parse.ts';
-import { templateLimits } from '#api/template/template.ts';
+import { parseGoInteger } from '#lang/template/parse.ts';
+import { templateLimits } from '#lang/template/template.ts';
 import {
   CallError,
   func,
@@ -8,7 +8,7 @@ import {
   type Func,
   type Funcs,
   type Value,
-} from '#api/template/values.ts';
+} from '#lang/template/values.ts';
 
 export function toInteger(value: Value): bigint {
   if (typeof value === 'string') return parseGoInteger(value.replace(/\.0+$/, '')) ?? 0n;

@@ -1,8 +1,8 @@
 // Sprig's functions for strings, paths and regular expressions.
-import { quote } from '#api/meta/go-text.ts';
-import { compileRegex, type Match } from '#api/regex/regex.ts';
-import { show } from '#api/template/format.ts';
-import { templateLimits } from '#api/template/template.ts';
+import { quote } from '#lang/go/go-text.ts';
+import { compileRegex, type Match } from '#lang/regex/regex.ts';
+import { show } from '#lang/template/format.ts';
+import { templateLimits } from '#lang/template/template.ts';
 import {
   CallError,
   func,
@@ -12,7 +12,7 @@ import {
   type Func,
   type Funcs,
   type Value,
-} from '#api/template/values.ts';
+} from '#lang/template/values.ts';
 import { baseName, cleanPath, folderOf } from '../files.ts';
 
 const ofText = (body: (text: string) => Value): Func => func(['string'], body);

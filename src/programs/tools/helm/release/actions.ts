@@ -1,7 +1,7 @@
 // Install, upgrade, rollback and uninstall: what each one stores, what it changes in the cluster,
 // and how it handles failure.
 import type { ApiObject } from '#api/meta/object.ts';
-import { formatNanoTime } from '#api/meta/time.ts';
+import { formatNanoTime } from '#lib/time.ts';
 import { ignoring, isAlreadyExists } from '#client/api-error.ts';
 import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,6 +1,6 @@
 // Renders a chart into a revision that is not stored yet.
-import { formatNanoTime } from '#api/meta/time.ts';
-import { toJson, type Dict } from '#api/template/values.ts';
+import { formatNanoTime } from '#lib/time.ts';
+import { toJson, type Dict } from '#lang/template/values.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Chart } from '../chart/chart.ts';

@@ -1,7 +1,7 @@
 // The steps that make up install, upgrade, rollback, uninstall and test. An operation works on one
 // revision and records its outcome.
-import { ascending } from '#api/meta/order.ts';
-import { formatNanoTime } from '#api/meta/time.ts';
+import { ascending } from '#lib/order.ts';
+import { formatNanoTime } from '#lib/time.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Draft } from '../chart/manifests.ts';
 import { explained, failureOf, HelmError } from '../errors.ts';

@@ -1,6 +1,6 @@
 // A release in the JSON form that Helm stores, so that the real Helm and ours can read each other's
 // releases.
-import { fromJson, isDict, toJson, type Dict } from '#api/template/values.ts';
+import { fromJson, isDict, toJson, type Dict } from '#lang/template/values.ts';
 import type { Chart, Metadata } from '../chart/chart.ts';
 import { plainFiles } from '../chart/objects.ts';
 import { computeValues } from '../chart/values.ts';

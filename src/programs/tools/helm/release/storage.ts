@@ -1,7 +1,7 @@
 // Stores each revision of a release as gzipped JSON in a Secret in its namespace.
 import type { Secret } from '#api/generated/core-v1.ts';
-import { decodeBase64, encodeBase64 } from '#api/meta/base64.ts';
-import { ascending } from '#api/meta/order.ts';
+import { decodeBase64, encodeBase64 } from '#lib/base64.ts';
+import { ascending } from '#lib/order.ts';
 import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import { gunzip, gzip } from '#wire/files/gzip.ts';

@@ -1,5 +1,5 @@
 // The charts in our repository, named after the ones that courses install most often.
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { loadChart, type Chart, type Metadata } from '../chart/chart.ts';
 import type { Files } from '../files.ts';
 import { named, objectHead, starterFiles } from './starter.ts';

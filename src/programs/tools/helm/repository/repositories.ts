@@ -1,8 +1,8 @@
 // The repositories that a user has added. There is no internet, so our own charts are served at
 // every URL.
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { tryParseYaml } from '#api/yaml/parse-yaml.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { tryParseYaml } from '#lang/yaml/parse-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import * as v from 'valibot';
 import type { Chart } from '../chart/chart.ts';
 import type { Helm } from '../command.ts';

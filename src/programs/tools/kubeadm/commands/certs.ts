@@ -1,6 +1,6 @@
 // kubeadm certs check-expiration | renew NAME|all | certificate-key
-import { ascending } from '#api/meta/order.ts';
-import { civilTime, months } from '#api/meta/time.ts';
+import { ascending } from '#lib/order.ts';
+import { civilTime, months } from '#lib/time.ts';
 import { readKubeconfig } from '#client/kubeconfig.ts';
 import type { ExitCode } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

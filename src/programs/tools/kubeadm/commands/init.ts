@@ -1,7 +1,7 @@
 // kubeadm init: sets up this machine as the first control plane node of a new cluster, phase by
 // phase.
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { packageVersion, parseVersion } from '#images/releases.ts';
 import type { ExitCode } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

@@ -7,8 +7,8 @@ import { NetworkError } from '#kernel/network/network-error.ts';
 import type { ExitCode } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import { encodeCertificate } from '#wire/security/tls-handshake.ts';
 import { isToken } from '../bootstrap-tokens.ts';
 import {

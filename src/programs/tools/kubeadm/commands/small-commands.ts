@@ -16,7 +16,7 @@ import { Failure, type Context } from '../context.ts';
 import { kubeconfigFile } from '../kubeconfig-file.ts';
 import { loadSigner } from '../signer.ts';
 import { installedRuntime } from '#wire/node/runtimes.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { initFile } from '../known-settings.ts';
 
 export function* version(context: Context): Task<ExitCode> {

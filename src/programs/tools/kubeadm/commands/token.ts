@@ -4,7 +4,7 @@ import type { ApiClient } from '#client/contract.ts';
 import { refs } from '#client/resources.ts';
 import { loadCertificates } from '#wire/security/tls-handshake.ts';
 import { authorityPin } from '#wire/security/bootstrap-signature.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import type { ExitCode } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import {

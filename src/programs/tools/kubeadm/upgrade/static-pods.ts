@@ -1,8 +1,8 @@
 // Upgrades a machine's static pods one at a time. After each manifest it waits for the mirror pod's
 // hash to change, and rolls back on failure. Follows kubeadm's phases/upgrade/staticpods.go.
 import type { ApiClient } from '#client/contract.ts';
-import { civilTime } from '#api/meta/time.ts';
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
+import { civilTime } from '#lib/time.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
 import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import { renewCertificate } from '../commands/certs.ts';

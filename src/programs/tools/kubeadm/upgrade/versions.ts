@@ -1,7 +1,7 @@
 // Reads a cluster's versions and checks an upgrade against kubeadm's skew policy
 // (phases/upgrade/policy.go).
 import { isReady } from '#api/core/pod-state.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { type Condition } from '#api/meta/conditions.ts';

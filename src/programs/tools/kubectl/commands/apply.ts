@@ -5,7 +5,7 @@ import type { Task } from '#kernel/task.ts';
 import { ApiError } from '#client/api-error.ts';
 import { matchesSelector, parseSelector } from '#api/meta/labels.ts';
 import { createThreeWayPatch, type ThreeWayPatch } from '#api/meta/patch/three-way.ts';
-import type { JsonObject } from '#api/meta/patch/values.ts';
+import type { JsonObject } from '#lib/json.ts';
 import {
   cascadeFlag,
   dryRunFlag,
@@ -29,7 +29,7 @@ import {
   withMessage,
 } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { goJson, goJsonIndent } from '#api/meta/go-text.ts';
+import { goJson, goJsonIndent } from '#lang/go/go-text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Kubectl, Query } from '../kubectl.ts';
 import { filesGiven, readFiles } from '../manifest-files.ts';

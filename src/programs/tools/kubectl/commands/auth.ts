@@ -5,21 +5,21 @@ import type {
   SelfSubjectAccessReview,
   SelfSubjectRulesReview,
 } from '#api/generated/authorization-v1.ts';
-import { omitEmpty } from '#api/meta/defined-fields.ts';
+import { omitEmpty } from '#lib/defined-fields.ts';
 import type { Task } from '#kernel/task.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { allNamespacesFlag, fileFlags, outputFlags, type Command } from '../command.ts';
 import { CommandError, NoResourceMatch, SilentExit } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { goJsonIndent } from '#api/meta/go-text.ts';
+import { goJsonIndent } from '#lang/go/go-text.ts';
 import type { CertificateSigningRequest } from '#api/generated/certificates-v1.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { ruleLines } from '../describe/policy-rules.ts';
 import { reconcileCommand } from './reconcile.ts';
 import { objectPrinter, ResultPrinter } from '../printers/print-object.ts';
 import { TabWriter, tableOptions } from '../printers/tab-writer.ts';
-import { fetchTargets } from './act.ts';
 import { withKindOf } from '../objects.ts';
+import { fetchTargets } from './targets.ts';
 
 const knownVerbs = new Set(
   'get list watch create update patch delete deletecollection use bind impersonate * approve sign escalate attest'.split(

@@ -2,12 +2,12 @@
 import type { ApiObject, ListMeta, ListOf } from '#api/meta/object.ts';
 import type { Namespace, Pod } from '#api/generated/core-v1.ts';
 import type { Task } from '#kernel/task.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { ApiError } from '#client/api-error.ts';
 import { allNamespacesFlag, type Command } from '../command.ts';
 import { CommandError } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { goJsonIndent } from '#api/meta/go-text.ts';
+import { goJsonIndent } from '#lang/go/go-text.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { absolute } from '../manifest-files.ts';
 

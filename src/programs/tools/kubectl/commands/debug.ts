@@ -7,21 +7,22 @@ import type {
   Pod,
   SecurityContext,
 } from '#api/generated/core-v1.ts';
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import { safeAlphabet } from '#api/meta/names.ts';
 import type { Task } from '#kernel/task.ts';
 import { ApiError } from '#client/api-error.ts';
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
 import { containerFlag, fileFlags, type Command } from '../command.ts';
 import { CommandError, InputError, throwAll } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { absolute, filesGiven } from '../manifest-files.ts';
 import { mappings } from '../mappings.ts';
-import { fetchTargets, patchObject } from './act.ts';
 import { attachTo } from './exec.ts';
 import { watchUntil } from './wait.ts';
 import { allContainers } from './pods.ts';
+import { fetchTargets } from './targets.ts';
+import { patchObject } from './patching.ts';
 
 const profiles = ['legacy', 'general', 'baseline', 'netadmin', 'restricted', 'sysadmin'];
 

@@ -1,5 +1,5 @@
 // kubectl delete: deletes objects and waits until they are gone.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Task } from '#kernel/task.ts';
 import {
   allNamespacesFlag,

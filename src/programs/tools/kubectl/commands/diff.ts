@@ -2,8 +2,8 @@
 import { diffHunks } from '#api/printing/diff-hunks.ts';
 import type { Task } from '#kernel/task.ts';
 import { ApiError, ignoring, isNotFound } from '#client/api-error.ts';
-import { formatTime } from '#api/meta/time.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { formatTime } from '#lib/time.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { fileFlags, selectorFlag, type Command } from '../command.ts';
 import type { Info } from '../builder.ts';
 import { CommandError, explainError, SilentExit, throwAll, usageError } from '../errors.ts';
@@ -15,8 +15,8 @@ import { filesGiven, readFiles } from '../manifest-files.ts';
 import { withoutManagedFields } from '../printers/print-object.ts';
 import { bySelector, computePatch, findPrunable } from './apply.ts';
 import type { Mapping } from '../discovery.ts';
-import { withResourceVersion } from './act.ts';
 import { withKindOf } from '../objects.ts';
+import { withResourceVersion } from './patching.ts';
 
 export const diffCommand: Command = {
   name: 'diff',

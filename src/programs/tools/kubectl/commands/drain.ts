@@ -1,15 +1,15 @@
 // kubectl cordon | uncordon | drain.
 import { isTerminal } from '#api/core/pod-state.ts';
 import type { ListOf } from '#api/meta/object.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Pod, Node } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { controllerOf } from '#api/meta/owners.ts';
 import { mirrorAnnotation } from '#api/meta/well-known.ts';
 import type { Task } from '#kernel/task.ts';
 import { ApiError } from '#client/api-error.ts';
 import { parseSelector } from '#api/meta/labels.ts';
-import { formatDuration } from '#api/meta/time.ts';
+import { formatDuration } from '#lib/time.ts';
 import { dryRunFlag, selectorFlag, type Command } from '../command.ts';
 import { itemsOf, missingResource, type Info } from '../builder.ts';
 import {
@@ -23,11 +23,12 @@ import {
   usageError,
 } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { quote } from '#api/meta/go-text.ts';
+import { quote } from '#lang/go/go-text.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { mappings } from '../mappings.ts';
 import { dryRunOf, dryRunSuffix } from '../write-flags.ts';
-import { fetchTargets, patchObject } from './act.ts';
+import { fetchTargets } from './targets.ts';
+import { patchObject } from './patching.ts';
 
 type DryRun = 'none' | 'client' | 'server';
 

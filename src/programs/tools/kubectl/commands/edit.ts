@@ -1,9 +1,9 @@
 // kubectl edit: opens an object in an editor and sends the changes as a patch.
 import type { Task } from '#kernel/task.ts';
 import { ApiError } from '#client/api-error.ts';
-import { parseYaml, YamlError } from '#api/yaml/parse-yaml.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
-import { isObject, isList } from '#api/meta/patch/values.ts';
+import { parseYaml, YamlError } from '#lang/yaml/parse-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
+import { isObject, isList } from '#lib/json.ts';
 import {
   allNamespacesFlag,
   fieldManagerFlag,
@@ -19,15 +19,16 @@ import { missingResource, type Info } from '../builder.ts';
 import { resourceName } from '../discovery.ts';
 import { CommandError, SilentExit } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { goJson, goJsonIndent } from '#api/meta/go-text.ts';
+import { goJson, goJsonIndent } from '#lang/go/go-text.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { filesGiven } from '../manifest-files.ts';
 import { ResultPrinter, withoutManagedFields } from '../printers/print-object.ts';
 import { fieldValidation, validationOf } from '../write-flags.ts';
-import { fetchTargets, patchObject, computeChange } from './act.ts';
 import { withLastApplied } from './create/create-object.ts';
 import { withKindOf, asObject } from '../objects.ts';
+import { fetchTargets } from './targets.ts';
+import { patchObject, computeChange } from './patching.ts';
 
 const head =
   "# Please edit the object below. Lines beginning with a '#' will be ignored,\n# and an empty file will abort the edit. If an error occurs while saving this file will be\n# reopened with the relevant failures.\n#\n";

@@ -1,7 +1,7 @@
 // kubectl events.
 import type { ListOf } from '#api/meta/object.ts';
 import type { Event } from '#api/generated/core-v1.ts';
-import { translateTimestampSince } from '#api/meta/time.ts';
+import { translateTimestampSince } from '#lib/time.ts';
 import { allNamespacesFlag, outputFlags, type Command } from '../command.ts';
 import { CommandError } from '../errors.ts';
 import { flag } from '#client/pflag.ts';

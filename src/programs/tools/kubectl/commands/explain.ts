@@ -5,7 +5,7 @@ import type { Command } from '../command.ts';
 import { CommandError, NoResourceMatch, SilentExit } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { Mapping, OpenApiIndex } from '../discovery.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 
 /** The parts of an OpenAPI v3 schema that explain reads. */
 interface Schema {

@@ -1,5 +1,5 @@
 // kubectl expose: creates a Service with the selector and ports of another object.
-import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, nonEmpty } from '#lib/defined-fields.ts';
 import {
   dryRunFlag,
   fieldManagerFlag,
@@ -15,9 +15,9 @@ import type { Service, Pod, ReplicationController } from '#api/generated/core-v1
 import type { Deployment, ReplicaSet } from '#api/generated/apps-v1.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { mappings } from '../mappings.ts';
-import { fetchTargets } from './act.ts';
 import { createAndPrint } from './create/create-object.ts';
 import { withOverrides } from './overrides.ts';
+import { fetchTargets } from './targets.ts';
 
 type Exposable =
   | (Pod & { readonly kind: 'Pod' })

@@ -4,7 +4,7 @@ import type { Task } from '#kernel/task.ts';
 import { explainListError, itemsOf, listQuery, type ListOptions } from '../builder.ts';
 import { typeMetaOf } from '../discovery.ts';
 import { CommandError, isNetworkError } from '../errors.ts';
-import { goJson } from '#api/meta/go-text.ts';
+import { goJson } from '#lang/go/go-text.ts';
 import type { ApiObject, ListOf, Status } from '#api/meta/object.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { filesGiven } from '../manifest-files.ts';

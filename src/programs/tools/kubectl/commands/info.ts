@@ -2,16 +2,16 @@
 // kustomize
 import type { Service } from '#api/generated/core-v1.ts';
 import type { ListOf } from '#api/meta/object.ts';
-import { omitEmpty } from '#api/meta/defined-fields.ts';
-import { ascending } from '#api/meta/order.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { omitEmpty } from '#lib/defined-fields.ts';
+import { ascending } from '#lib/order.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import type { Command } from '../command.ts';
 import { kustomizationOf } from '../manifest-files.ts';
 import { clusterDumpCommand } from './cluster-dump.ts';
 import { apiVersionOf } from '../discovery.ts';
 import { CommandError, SilentExit, usageError } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { goJsonIndent } from '#api/meta/go-text.ts';
+import { goJsonIndent } from '#lang/go/go-text.ts';
 import { optionsText } from '../help.ts';
 import { packageVersion } from '#images/releases.ts';
 import { listPlugins } from '../plugins.ts';

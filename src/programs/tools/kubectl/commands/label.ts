@@ -1,5 +1,5 @@
 // kubectl label and kubectl annotate.
-import { omitEmpty } from '#api/meta/defined-fields.ts';
+import { omitEmpty } from '#lib/defined-fields.ts';
 import { applyMergePatch } from '#api/meta/patch/merge-patch.ts';
 import type { Task } from '#kernel/task.ts';
 import { isValidLabelValue } from '#api/meta/names.ts';
@@ -17,12 +17,14 @@ import {
 import type { Info } from '../builder.ts';
 import { CommandError, throwAll } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { quote } from '#api/meta/go-text.ts';
+import { quote } from '#lang/go/go-text.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { filesGiven } from '../manifest-files.ts';
 import { nameOf, ResultPrinter } from '../printers/print-object.ts';
-import { dryRunOf, dryRunSuffix, fetchTargets, patchObject } from './act.ts';
 import { withKindOf, asJson, asObject } from '../objects.ts';
+import { dryRunOf, dryRunSuffix } from '../write-flags.ts';
+import { fetchTargets } from './targets.ts';
+import { patchObject } from './patching.ts';
 
 const commonFlags = [
   recordFlag,

@@ -2,8 +2,8 @@
 // apply stored on an object.
 import { lastAppliedAnnotation } from '#api/meta/well-known.ts';
 import type { Task } from '#kernel/task.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
 import {
   dryRunFlag,
   fieldManagerFlag,
@@ -16,14 +16,16 @@ import { missingResource, type Info } from '../builder.ts';
 import { kindName } from '../discovery.ts';
 import { CommandError, throwAll, usageError } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { goJson, goJsonIndent } from '#api/meta/go-text.ts';
+import { goJson, goJsonIndent } from '#lang/go/go-text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { filesGiven, readFiles } from '../manifest-files.ts';
 import { ResultPrinter } from '../printers/print-object.ts';
-import { dryRunOf, dryRunSuffix, fetchTargets, patchObject } from './act.ts';
 import { editText } from './edit.ts';
 import { withKindOf, asObject } from '../objects.ts';
+import { dryRunOf, dryRunSuffix } from '../write-flags.ts';
+import { fetchTargets } from './targets.ts';
+import { patchObject } from './patching.ts';
 
 function configurationOf(info: Info): string {
   const text: unknown = info.object.metadata?.annotations?.[lastAppliedAnnotation];

@@ -3,14 +3,14 @@ import type { ApiObject } from '#api/meta/object.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { Task } from '#kernel/task.ts';
 import { ApiError } from '#client/api-error.ts';
-import { parseTime, parseDuration } from '#api/meta/time.ts';
+import { parseTime, parseDuration } from '#lib/time.ts';
 import { containerFlag, podTimeoutFlag, selectorFlag, type Command } from '../command.ts';
 import { catchError, CommandError, messageOf, throwAll, usageError } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { mappings } from '../mappings.ts';
-import { listObjects } from './act.ts';
 import { allContainers, chooseContainer, containerNames, findPod, selectorOf } from './pods.ts';
+import { listObjects } from './targets.ts';
 
 const usage =
   "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command";

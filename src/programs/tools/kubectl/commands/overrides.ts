@@ -1,6 +1,6 @@
 // The --overrides flag of kubectl run and kubectl expose.
 import { applyMergePatch } from '#api/meta/patch/merge-patch.ts';
-import { parseYaml, YamlError } from '#api/yaml/parse-yaml.ts';
+import { parseYaml, YamlError } from '#lang/yaml/parse-yaml.ts';
 import { applyStrategicPatch } from '#api/meta/patch/strategic.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
 import { CommandError } from '../errors.ts';

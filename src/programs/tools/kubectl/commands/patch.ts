@@ -3,7 +3,7 @@ import type { Task } from '#kernel/task.ts';
 import { applyJsonPatch } from '#api/meta/patch/json-patch.ts';
 import { applyMergePatch } from '#api/meta/patch/merge-patch.ts';
 import { applyStrategicPatch, StrategicPatchError } from '#api/meta/patch/strategic.ts';
-import { parseYaml, YamlError } from '#api/yaml/parse-yaml.ts';
+import { parseYaml, YamlError } from '#lang/yaml/parse-yaml.ts';
 import {
   cascadeFlag,
   dryRunFlag,
@@ -19,18 +19,18 @@ import {
 import { resolveWanted, type Info, type Place } from '../builder.ts';
 import { addSource, CommandError, InputError, throwAll, usageError } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { goJson } from '#api/meta/go-text.ts';
+import { goJson } from '#lang/go/go-text.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { absolute, filesGiven, readFiles } from '../manifest-files.ts';
 import { patchSchemaFor } from '../patch-schema.ts';
 import { ResultPrinter } from '../printers/print-object.ts';
 import { dryRunOf, dryRunSuffix, fieldValidation, validationOf } from '../write-flags.ts';
-import { patchObject, recordOn, type PatchKind } from './act.ts';
 import { withoutResourceVersion, withLastApplied } from './create/create-object.ts';
 import { deleteAll } from './delete.ts';
 import { sendRaw } from './send-raw.ts';
 import { withKindOf, asJson, asObject } from '../objects.ts';
+import { patchObject, recordOn, type PatchKind } from './patching.ts';
 
 export const patchCommand: Command = {
   name: 'patch',

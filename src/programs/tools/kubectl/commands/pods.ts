@@ -3,13 +3,14 @@ import { isReady } from '#api/core/pod-state.ts';
 import type { LabelSelector } from '#api/generated/meta-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Container, Pod, ReplicationController, Service } from '#api/generated/core-v1.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Task } from '#kernel/task.ts';
 import { CommandError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { mappings } from '../mappings.ts';
-import { listObjects, selectorText } from './act.ts';
 import { assert } from '#kernel/assert.ts';
+import { listObjects } from './targets.ts';
+import { selectorText } from '#api/meta/labels.ts';
 
 const defaultContainerAnnotation = 'kubectl.kubernetes.io/default-container';
 

@@ -2,7 +2,7 @@
 // credentials. Follows kubectl/pkg/proxy for allowed hosts and paths, prefixes, and static files.
 import { folderMarker } from '#wire/files/folder-marker.ts';
 import type { Task } from '#kernel/task.ts';
-import { compileRegex, type Regex } from '#api/regex/regex.ts';
+import { compileRegex, type Regex } from '#lang/regex/regex.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { ApiStream } from '#client/contract.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';

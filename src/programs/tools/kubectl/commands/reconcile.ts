@@ -12,8 +12,8 @@ import type { Kubectl } from '../kubectl.ts';
 import { atomicRules } from '../describe/policy-rules.ts';
 import { filesGiven, readFiles } from '../manifest-files.ts';
 import { ResultPrinter } from '../printers/print-object.ts';
-import { dryRunOf, dryRunSuffix } from './act.ts';
 import { withKindOf } from '../objects.ts';
+import { dryRunOf, dryRunSuffix } from '../write-flags.ts';
 
 type Rule = Partial<PolicyRule>;
 

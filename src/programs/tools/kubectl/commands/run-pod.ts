@@ -2,7 +2,7 @@
 import { isTerminal } from '#api/core/pod-state.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { ContainerStateTerminated, Pod } from '#api/generated/core-v1.ts';
-import { omitEmpty } from '#api/meta/defined-fields.ts';
+import { omitEmpty } from '#lib/defined-fields.ts';
 import type { Task } from '#kernel/task.ts';
 import {
   dryRunFlag,
@@ -17,13 +17,13 @@ import { CommandError, messageOf, SilentExit, usageError } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { mappings } from '../mappings.ts';
-import { dryRunOf } from './act.ts';
 import { createAndPrint } from './create/create-object.ts';
 import { deleteAll } from './delete.ts';
 import { attachTo } from './exec.ts';
 import { watchUntil } from './wait.ts';
 import { withOverrides } from './overrides.ts';
 import { firstContainerName } from './pods.ts';
+import { dryRunOf } from '../write-flags.ts';
 
 /**
  * [domain/]path[:tag][@digest], the distribution project's image format. Only the domain may

@@ -1,5 +1,5 @@
 // kubectl scale and kubectl autoscale.
-import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, nonEmpty } from '#lib/defined-fields.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { Task } from '#kernel/task.ts';
 import {
@@ -20,11 +20,13 @@ import type { ApiObject } from '#api/meta/object.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { mappings } from '../mappings.ts';
 import { ResultPrinter } from '../printers/print-object.ts';
-import { dryRunOf, dryRunSuffix, fetchTargets, recordOn } from './act.ts';
 import { apiVersionOf } from '../discovery.ts';
 import type { Info } from '../builder.ts';
 import { watchUntil } from './wait.ts';
 import { createAndPrint } from './create/create-object.ts';
+import { dryRunOf, dryRunSuffix } from '../write-flags.ts';
+import { fetchTargets } from './targets.ts';
+import { recordOn } from './patching.ts';
 
 interface Scalable extends ApiObject {
   readonly spec?: { readonly replicas?: number };

@@ -1,5 +1,5 @@
 // The --raw form of create, replace and delete: sends one file to a URI.
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { InputError, usageError } from '../errors.ts';

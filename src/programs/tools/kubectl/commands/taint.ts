@@ -1,5 +1,5 @@
 // kubectl taint.
-import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, nonEmpty } from '#lib/defined-fields.ts';
 import { isQualifiedName, isValidLabelValue } from '#api/meta/names.ts';
 import {
   dryRunFlag,
@@ -11,11 +11,13 @@ import {
 } from '../command.ts';
 import { CommandError, throwAll, usageError } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { quote } from '#api/meta/go-text.ts';
+import { quote } from '#lang/go/go-text.ts';
 import type { Node } from '#api/generated/core-v1.ts';
 import { ResultPrinter } from '../printers/print-object.ts';
-import { dryRunOf, fetchTargets, patchObject } from './act.ts';
 import { withKindOf } from '../objects.ts';
+import { dryRunOf } from '../write-flags.ts';
+import { fetchTargets } from './targets.ts';
+import { patchObject } from './patching.ts';
 
 interface TaintArgument {
   readonly key: string;

@@ -1,32 +1,11 @@
-// Steps that many commands share: finding the objects they act on, patching them, and printing the
-// result.
+// Finds the objects that a command acts on.
 import type { Task } from '#kernel/task.ts';
-import { isKubernetesGroup } from '#api/meta/well-known.ts';
-import {
-  fetchWanted,
-  itemsOf,
-  missingResource,
-  resolveWanted,
-  type Info,
-  type Place,
-} from '../builder.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import { fetchWanted, itemsOf, missingResource, resolveWanted, type Info } from '../builder.ts';
 import type { Mapping } from '../discovery.ts';
 import { CommandError, ManyErrors, throwAll } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
-import { compareBytes } from '#api/meta/go-text.ts';
-import type { ApiObject, Json } from '#api/meta/object.ts';
-import { isObject, type JsonObject } from '#api/meta/patch/values.ts';
-import { createMergePatch } from '#api/meta/patch/merge-patch.ts';
-import { createStrategicPatch } from '#api/meta/patch/strategic.ts';
-import type { LabelSelector } from '#api/generated/meta-v1.ts';
 import { filesGiven, readFiles } from '../manifest-files.ts';
-import { nameOf } from '../printers/print-object.ts';
-import { dryRunOf, dryRunSuffix } from '../write-flags.ts';
-import { patchSchemaFor } from '../patch-schema.ts';
-import { asJson } from '../objects.ts';
-
-export { dryRunOf, dryRunSuffix };
-export { nameOf };
 
 /**
  * Fetches the objects specified by the arguments or files. With `asGiven`, objects from files are
@@ -97,82 +76,6 @@ export function* fetchTargets<T extends ApiObject = ApiObject>(
   return { infos: found.infos as Info<T>[], errors: found.errors };
 }
 
-export type PatchKind = 'strategic' | 'merge' | 'json';
-const patchTypes: Readonly<Record<PatchKind, string>> = {
-  strategic: 'application/strategic-merge-patch+json',
-  merge: 'application/merge-patch+json',
-  json: 'application/json-patch+json',
-};
-
-export function* patchObject(
-  k: Kubectl,
-  info: Place,
-  kind: PatchKind,
-  patch: unknown,
-  options: {
-    readonly manager: string;
-    readonly dryRun?: 'none' | 'client' | 'server';
-    readonly subresource?: string;
-    readonly fieldValidation?: string;
-  },
-): Task<ApiObject> {
-  return yield* k.call(
-    'PATCH',
-    k.path(info.mapping, info.namespace, info.name, options.subresource ?? ''),
-    {
-      body: patch,
-      headers: { 'content-type': patchTypes[kind] },
-      query: {
-        fieldManager: options.manager || undefined,
-        dryRun: options.dryRun === 'server' ? 'All' : undefined,
-        fieldValidation: options.fieldValidation,
-      },
-    },
-  );
-}
-
-/**
- * With --record, sends the change cause as a separate patch, for commands that do not patch the
- * object itself.
- */
-export function* recordOn(
-  k: Kubectl,
-  info: Place,
-  dryRun: 'none' | 'client' | 'server',
-  manager = '',
-): Task<void> {
-  const annotations = k.changeCause;
-  if (annotations !== undefined)
-    yield* patchObject(k, info, 'merge', { metadata: { annotations } }, { manager, dryRun });
-}
-
-/**
- * The patch between two versions of an object: a strategic merge patch for a built-in kind, or else
- * a merge patch.
- */
-export function computeChange(
-  mapping: Mapping,
-  from: ApiObject,
-  to: ApiObject,
-): { readonly kind: PatchKind; readonly patch: Json } {
-  const schema = isBuiltIn(mapping) ? patchSchemaFor(from.apiVersion, from.kind) : undefined;
-  if (schema === undefined)
-    return { kind: 'merge', patch: createMergePatch(asJson(from), asJson(to)) };
-  return { kind: 'strategic', patch: createStrategicPatch(asJson(from), asJson(to), schema) };
-}
-
-/** A patch that fails unless the object still has this version. '' matches any version. */
-export function withResourceVersion(patch: JsonObject, resourceVersion = ''): JsonObject {
-  const { metadata } = patch;
-  return resourceVersion === ''
-    ? patch
-    : { ...patch, metadata: { ...(isObject(metadata) ? metadata : {}), resourceVersion } };
-}
-
-function isBuiltIn(mapping: Mapping): boolean {
-  return isKubernetesGroup(mapping.group);
-}
-
 export function* listObjects<T extends ApiObject>(
   k: Kubectl,
   mapping: Mapping,
@@ -180,43 +83,4 @@ export function* listObjects<T extends ApiObject>(
   query: Readonly<Record<string, string | undefined>> = {},
 ): Task<T[]> {
   return itemsOf<T>(yield* k.call('GET', k.path(mapping, namespace), { query }), mapping);
-}
-
-/** The text form of a LabelSelector, as Go formats it. */
-export function selectorText(selector: LabelSelector | undefined): string {
-  if (selector === undefined || selector === null) return '';
-
-  const parts = Object.entries(selector.matchLabels ?? {}).map(([key, value]): [string, string] => [
-    key,
-    `${key}=${value}`,
-  ]);
-
-  for (const { key, operator, values } of selector.matchExpressions ?? []) {
-    const list = `(${[...(values ?? [])].sort().join(',')})`;
-    if (operator === 'In') parts.push([key, `${key} in ${list}`]);
-    else if (operator === 'NotIn') parts.push([key, `${key} notin ${list}`]);
-    else if (operator === 'Exists') parts.push([key, key]);
-    else parts.push([key, `!${key}`]);
-  }
-
-  return parts
-    .sort(([a], [b]) => compareBytes(a, b))
-    .map(([, text]) => text)
-    .join(',');
-}
-
-/** The pod template's path differs by kind. */
-export function podSpecPath(object: ApiObject): readonly string[] | undefined {
-  if (object.kind === 'Pod') return ['spec'];
-  if (object.kind === 'CronJob') return ['spec', 'jobTemplate', 'spec', 'template', 'spec'];
-
-  const path = ['spec', 'template', 'spec'];
-  return atPath(object, path) === undefined ? undefined : path;
-}
-
-export function atPath(object: ApiObject, path: readonly string[]): unknown {
-  return path.reduce<Json | undefined>(
-    (value, key) => (isObject(value) ? value[key] : undefined),
-    asJson(object),
-  );
 }

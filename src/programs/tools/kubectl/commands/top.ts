@@ -1,10 +1,10 @@
 // kubectl top: resource usage from metrics-server.
 import type { Node } from '#api/generated/core-v1.ts';
 import type { ApiObject, ListOf } from '#api/meta/object.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Task } from '#kernel/task.ts';
 import { milliValue, wholeValue, type ResourceList } from '#api/meta/quantity.ts';
-import { formatDuration, parseTime } from '#api/meta/time.ts';
+import { formatDuration, parseTime } from '#lib/time.ts';
 import { allNamespacesFlag, fieldSelectorFlag, selectorFlag, type Command } from '../command.ts';
 import { CommandError } from '../errors.ts';
 import { flag, type ParsedFlags } from '#client/pflag.ts';

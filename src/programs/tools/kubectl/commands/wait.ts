@@ -11,7 +11,7 @@ import {
 import { resolveWanted, itemsOf, listAll, type Place } from '../builder.ts';
 import { CommandError, messageOf, throwAll } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { goValue } from '#api/meta/go-value.ts';
+import { goValue } from '#lang/go/go-value.ts';
 import type { ApiObject, ListOf } from '#api/meta/object.ts';
 import type { WatchEvent } from '#client/contract.ts';
 import type { Kubectl } from '../kubectl.ts';

@@ -1,7 +1,7 @@
 // kubectl describe configmap | secret | serviceaccount
 import type { ConfigMap, Secret, ServiceAccount } from '#api/generated/core-v1.ts';
 import type { Task } from '#kernel/task.ts';
-import { decodeBase64Bytes, decodeUtf8 } from '#api/meta/base64.ts';
+import { decodeBase64Bytes, decodeUtf8 } from '#lib/base64.ts';
 import type { Subject } from './subject.ts';
 import { DescribeWriter, eventsSection, namedLines, orNone } from './writer.ts';
 

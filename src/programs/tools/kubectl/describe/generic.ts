@@ -1,7 +1,7 @@
 // Describes kinds that have no dedicated describer by printing the whole object, field by field.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Task } from '#kernel/task.ts';
-import { goValue } from '#api/meta/go-value.ts';
+import { goValue } from '#lang/go/go-value.ts';
 import type { Subject } from './subject.ts';
 import { DescribeWriter, eventsSection, namedLines } from './writer.ts';
 

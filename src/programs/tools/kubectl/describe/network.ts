@@ -17,7 +17,6 @@ import { formatLabels } from '#api/printing/cells.ts';
 import type { Task } from '#kernel/task.ts';
 import { ApiError } from '#client/api-error.ts';
 import { itemsOf } from '../builder.ts';
-import { selectorText } from '../commands/act.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { mappings } from '../mappings.ts';
 import type { Subject } from './subject.ts';
@@ -31,6 +30,7 @@ import {
   orNone,
   rfc1123,
 } from './writer.ts';
+import { selectorText } from '#api/meta/labels.ts';
 
 function* slicesOf(k: Kubectl, namespace: string, service: string): Task<EndpointSlice[]> {
   return itemsOf(

@@ -3,7 +3,7 @@ import { podTotal } from '#api/core/pod-resources.ts';
 import type { ListOf } from '#api/meta/object.ts';
 import type { Lease } from '#api/generated/coordination-v1.ts';
 import type { Node, NodeSystemInfo, Pod } from '#api/generated/core-v1.ts';
-import { translateTimestampSince } from '#api/meta/time.ts';
+import { translateTimestampSince } from '#lib/time.ts';
 import type { Task } from '#kernel/task.ts';
 import { ApiError } from '#client/api-error.ts';
 import {

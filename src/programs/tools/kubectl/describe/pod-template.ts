@@ -11,9 +11,8 @@ import type {
   TopologySpreadConstraint,
   Volume,
 } from '#api/generated/core-v1.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { milliValue, wholeValue } from '#api/meta/quantity.ts';
-import { selectorText } from '../commands/act.ts';
 import { describeClaim } from './storage.ts';
 import { volumeSourceLines } from './volume-source.ts';
 import {
@@ -24,6 +23,7 @@ import {
   tolerationsMultiline,
   type DescribeWriter,
 } from './writer.ts';
+import { selectorText } from '#api/meta/labels.ts';
 
 export function describePodTemplate(
   w: DescribeWriter,

@@ -1,7 +1,7 @@
 // kubectl describe pod
 import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { translateTimestampSince } from '#api/meta/time.ts';
+import { translateTimestampSince } from '#lib/time.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Subject } from './subject.ts';
 import {

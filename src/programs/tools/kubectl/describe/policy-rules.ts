@@ -1,6 +1,6 @@
 // RBAC rules as kubectl lists them: one line for each resource and name, with all its verbs.
 import type { PolicyRule } from '#api/generated/rbac-v1.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 
 /** Splits a rule into atomic rules: one verb on one resource (with one name), or on one path. */
 export function atomicRules(rule: Partial<PolicyRule>): PolicyRule[] {

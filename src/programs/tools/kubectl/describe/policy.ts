@@ -13,11 +13,10 @@ import type {
 import type { CertificateSigningRequest } from '#api/generated/certificates-v1.ts';
 import { formatLabels } from '#api/printing/cells.ts';
 import type { Task } from '#kernel/task.ts';
-import { humanDuration } from '#api/meta/time.ts';
-import { selectorText } from '../commands/act.ts';
+import { humanDuration } from '#lib/time.ts';
 import { parseSigningRequest } from '#api/certificates/request-facts.ts';
 import { CommandError } from '../errors.ts';
-import { quote } from '#api/meta/go-text.ts';
+import { quote } from '#lang/go/go-text.ts';
 import type { Subject } from './subject.ts';
 import { ruleLines } from './policy-rules.ts';
 import {
@@ -28,6 +27,7 @@ import {
   orNone,
   rfc1123,
 } from './writer.ts';
+import { selectorText } from '#api/meta/labels.ts';
 
 export function* describeRole({ object }: Subject<Role>): Task<string> {
   const w = new DescribeWriter();

@@ -8,14 +8,14 @@ import type {
 } from '#api/generated/core-v1.ts';
 import type { CSINode, StorageClass, VolumeAttributesClass } from '#api/generated/storage-v1.ts';
 import { accessModesText } from '#api/core/persistent-volume-claim.ts';
-import { translateTimestampSince } from '#api/meta/time.ts';
+import { translateTimestampSince } from '#lib/time.ts';
 import { formatLabels } from '#api/printing/cells.ts';
 import type { Task } from '#kernel/task.ts';
-import { listObjects } from '../commands/act.ts';
 import { mappings } from '../mappings.ts';
 import type { Subject } from './subject.ts';
 import { DescribeWriter, eventsSection, labelsAndAnnotations, orNone, rfc1123 } from './writer.ts';
 import { volumeSourceLines } from './volume-source.ts';
+import { listObjects } from '../commands/targets.ts';
 
 type Requirement = Pick<NodeSelectorRequirement, 'key' | 'values'> & { readonly operator?: string };
 

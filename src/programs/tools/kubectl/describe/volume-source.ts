@@ -1,5 +1,5 @@
 // Describes the volume sources of pods and PersistentVolumes.
-import { goValue } from '#api/meta/go-value.ts';
+import { goValue } from '#lang/go/go-value.ts';
 
 /**
  * `field: Type|Label=path=text if empty|...`. A bare label refers to the field of that name.

@@ -1,6 +1,6 @@
 // kubectl describe deployment | replicaset | replicationcontroller | daemonset | statefulset | job
 // | cronjob
-import { canonicalText } from '#api/meta/hash.ts';
+import { canonicalText } from '#lib/hash.ts';
 import type { LabelSelector } from '#api/generated/meta-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type {
@@ -21,8 +21,7 @@ import type { CronJob, Job } from '#api/generated/batch-v1.ts';
 import { isControlledBy } from '#api/meta/owners.ts';
 import { formatLabels } from '#api/printing/cells.ts';
 import type { Task } from '#kernel/task.ts';
-import { humanDuration, parseTime } from '#api/meta/time.ts';
-import { listObjects, selectorText } from '../commands/act.ts';
+import { humanDuration, parseTime } from '#lib/time.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { mappings } from '../mappings.ts';
 import type { Subject } from './subject.ts';
@@ -37,6 +36,8 @@ import {
   orNone,
   rfc1123,
 } from './writer.ts';
+import { listObjects } from '../commands/targets.ts';
+import { selectorText } from '#api/meta/labels.ts';
 
 const selectorOr = (selector: LabelSelector | undefined): string =>
   selector === undefined || selector === null ? '' : selectorText(selector);

@@ -1,8 +1,8 @@
 // The sections that every description shares, aligned as `kubectl describe` does.
 import type { ObjectMeta } from '#api/meta/object.ts';
 import type { Event, Taint, Toleration } from '#api/generated/core-v1.ts';
-import { ascending } from '#api/meta/order.ts';
-import { formatTime, rfc1123, translateTimestampSince } from '#api/meta/time.ts';
+import { ascending } from '#lib/order.ts';
+import { formatTime, rfc1123, translateTimestampSince } from '#lib/time.ts';
 import { goSort } from '../go-sort.ts';
 import { TabWriter } from '../printers/tab-writer.ts';
 

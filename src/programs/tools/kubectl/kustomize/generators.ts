@@ -1,7 +1,7 @@
 // configMapGenerator and secretGenerator.
-import { set } from '#api/meta/patch/values.ts';
-import { encodeBase64 } from '#api/meta/base64.ts';
-import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
+import { set } from '#lib/json.ts';
+import { encodeBase64 } from '#lib/base64.ts';
+import { definedFields, nonEmpty } from '#lib/defined-fields.ts';
 import { InputError } from '../errors.ts';
 import { type Read, join } from './kustomization-file.ts';
 import { resourceOf, type Generator, type Resource } from './kustomization.ts';

@@ -1,10 +1,10 @@
 // Finds, reads and checks a kustomization.yaml.
 import * as v from 'valibot';
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
-import { jsonKindOf } from '#api/meta/go-value.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
+import { jsonKindOf } from '#lang/go/go-value.ts';
 import type { Json } from '#api/meta/object.ts';
-import { isObject } from '#api/meta/patch/values.ts';
+import { isObject } from '#lib/json.ts';
 import { normalizePath } from '#kernel/machine/path.ts';
 import { InputError, messageOf } from '../errors.ts';
 import { kustomization, type Kustomization } from './kustomization.ts';

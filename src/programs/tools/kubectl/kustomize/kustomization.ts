@@ -96,6 +96,8 @@ export interface Resource {
   readonly namespaces: readonly string[];
   /** The prefixes and suffixes that it got. They tell two copies of one base apart. */
   readonly affixes: readonly string[];
+  /** Whether a kustomization has set its namespace, a prefix or a suffix. */
+  readonly isMoved: boolean;
 }
 
 export const withObject = (resource: Resource, object: Manifest): Resource => ({
@@ -106,7 +108,7 @@ export const withObject = (resource: Resource, object: Manifest): Resource => ({
 });
 
 export const resourceOf = (object: Manifest, hashed = false): Resource =>
-  withObject({ object, hashed, names: [], namespaces: [], affixes: [] }, object);
+  withObject({ object, hashed, names: [], namespaces: [], affixes: [], isMoved: false }, object);
 
 /** An object of any kind, with the fields that kustomize changes where they exist. */
 export interface Manifest extends ApiObject {

@@ -163,3 +163,83 @@ describe('kustomize', () => {
     );
   });
 });
+
+// Each result is that of kustomize 5.8.
+describe('values and namespaces', () => {
+  const object = (apiVersion: string, kind: string, metadata: string, rest = '') =>
+    `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: {${metadata}}\n${rest}\n---\n`;
+  const built = (objects: string, fields = '') =>
+    build(
+      { '/k/kustomization.yaml': `resources: [a.yaml]\n${fields}`, '/k/a.yaml': objects },
+      '/k',
+    );
+  const custom = (spec: string) => object('x.io/v1', 'T', 'name: a', `spec: ${spec}`);
+
+  test.each([
+    ['[on, no, Y, true, 010]', ['on', 'no', 'Y', true, 8]],
+    ['{on: 1}', { on: 1 }],
+    ['{k: own, <<: {k: base, l: base}}', { k: 'own', l: 'base' }],
+    ['[2026-1-1, "2026-01-01", 2026-13-01]', ['2026-01-01T00:00:00Z', '2026-01-01', '2026-13-01']],
+  ])('reads %s', (text, spec) => expect(built(custom(text))).toMatchObject([{ spec }]));
+
+  test.each([
+    ['{a: 1, a: 2}', 'mapping key "a" already defined'],
+    ['{<<: {a: 1}, <<: {b: 1}}', 'duplicate merge key'],
+    ['a: b', 'MalformedYAMLError'],
+  ])('refuses %s', (text, message) => expect(() => built(custom(text))).toThrow(message));
+
+  test('keeps an annotation as it was written', () => {
+    const [first] = built(object('x.io/v1', 'T', 'name: a, annotations: {b: 1.0, c: 010}'));
+    expect(first?.metadata.annotations).toEqual({ b: '1.0', c: '010' });
+  });
+
+  test('reads `no` as a string in a merge patch, and as a boolean in a JSON patch', () => {
+    const patches = [custom('{a: no}'), '- {op: add, path: /spec/b, value: no}'];
+    const fields = `patches: ${JSON.stringify(patches.map((patch) => ({ patch, target: { kind: 'T' } })))}`;
+    expect(built(custom('{}'), fields)).toMatchObject([{ spec: { a: 'no', b: false } }]);
+  });
+
+  test('moves a reference only along with its object', () => {
+    const references = ['s, namespace: x', 's, namespace: z', 's', 'other, namespace: x'];
+    const services = references.map((each) => `{clientConfig: {service: {name: ${each}}}}`);
+    const moved = { name: 'p-s', namespace: 'new' };
+    const expected = [
+      moved,
+      { name: 's', namespace: 'z' },
+      moved,
+      { name: 'other', namespace: 'x' },
+    ];
+
+    const objects = [
+      object('v1', 'ServiceAccount', 'name: s, namespace: x'),
+      object(
+        'rbac.authorization.k8s.io/v1',
+        'ClusterRoleBinding',
+        'name: b',
+        `subjects: [${references.map((each) => `{kind: ServiceAccount, name: ${each}}`)}]`,
+      ),
+      object('v1', 'Service', 'name: s, namespace: x'),
+      object(
+        'admissionregistration.k8s.io/v1',
+        'ValidatingWebhookConfiguration',
+        'name: h',
+        `webhooks: [${services}]`,
+      ),
+    ];
+    expect(built(objects.join(''), 'namespace: new\nnamePrefix: p-')).toMatchObject([
+      {},
+      { subjects: expected },
+      {},
+      { webhooks: expected.map((service) => ({ clientConfig: { service } })) },
+    ]);
+  });
+
+  test.each([
+    ['x.io/v1', 'Namespace', 'new'],
+    ['admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'new'],
+    ['storage.k8s.io/v1', 'StorageClass', undefined],
+  ])('gives a %s %s the namespace %s', (apiVersion, kind, namespace) => {
+    const [first] = built(object(apiVersion, kind, 'name: a'), 'namespace: new');
+    expect(first?.metadata.namespace).toBe(namespace);
+  });
+});

@@ -1,9 +1,9 @@
 // `-k`: the most commonly used parts of a kustomization: resources, components, namespace,
 // prefixes, labels, annotations, images, replicas, generators, patches, replacements.
-import { parseYaml, splitDocuments } from '#api/yaml/parse-yaml.ts';
-import { generatedNameHash } from '#api/meta/sha256.ts';
+import { parseYaml, YamlError } from '#lang/yaml/parse-yaml.ts';
+import { generatedNameHash } from '#lib/sha256.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { InputError } from '../errors.ts';
 import { withGenerated, generate } from './generators.ts';
 import {
@@ -17,7 +17,8 @@ import {
   decode,
 } from './kustomization-file.ts';
 import { applyPatch } from './patches.ts';
-import { inLegacyOrder, renameReferences, renamesFor } from './references.ts';
+import { readYaml } from './read-yaml.ts';
+import { inLegacyOrder, withReferencesUpdated } from './references.ts';
 import { withReplacements } from './replacements.ts';
 import {
   replacement,
@@ -51,7 +52,7 @@ export function buildKustomization(
   });
 
   // An overlay may use any name that an object has had, so the references are updated last.
-  return inLegacyOrder(named.map((each) => renameReferences(each.object, renamesFor(each, named))));
+  return inLegacyOrder(named.map((each) => withReferencesUpdated(each, named)));
 }
 
 /** `given` holds the parent's resources, which a component may change. */
@@ -92,7 +93,8 @@ function buildLevel(
     const object = asObject(withImages(asJson(each.object), k.images));
     return {
       ...each,
-      object: withMovedSubjects(object, k.namespace, resources),
+      object: withDefaultSubjects(object, k.namespace),
+      isMoved: each.isMoved || Boolean(k.namespace || k.namePrefix || k.nameSuffix),
       affixes: [...each.affixes, ...[k.namePrefix, k.nameSuffix].flatMap((affix) => affix || [])],
     };
   });
@@ -127,36 +129,34 @@ function withPatches(
         `trouble configuring builtin PatchTransformer with config: \`\npath: ${path}\n\`: failed to get the patch file from path(${path}): evalsymlink failure on '${full}' : lstat ${full}: no such file or directory`,
       );
 
-    for (const part of splitDocuments(source))
-      result = applyPatch(result, parseYaml(part.text), target);
+    for (const each of readYaml(source, 'patch')) result = applyPatch(result, each, target);
   }
 
   return result;
 }
 
-/** Updates bindings whose service accounts moved to another namespace. */
-function withMovedSubjects(
-  object: Manifest,
-  namespace: string | undefined,
-  resources: readonly Resource[],
-): Manifest {
-  if (
-    namespace === undefined ||
-    !/^(Cluster)?RoleBinding$/.test(object.kind) ||
-    object.subjects === undefined
-  )
+/** Every namespace has a service account `default`. references.ts updates the other subjects. */
+function withDefaultSubjects(object: Manifest, namespace: string | undefined): Manifest {
+  if (!namespace || !/^(Cluster)?RoleBinding$/.test(object.kind) || object.subjects === undefined)
     return object;
-
-  const isHere = (name: string): boolean =>
-    name === 'default' ||
-    resources.some((other) => other.object.kind === 'ServiceAccount' && other.names.includes(name));
 
   return {
     ...object,
     subjects: object.subjects.map((each) =>
-      each.kind === 'ServiceAccount' && isHere(each.name) ? { ...each, namespace } : each,
+      each.name === 'default' ? { ...each, namespace } : each,
     ),
   };
+}
+
+function readResources(text: string, entry: string) {
+  try {
+    return readYaml(text, 'resource');
+  } catch (error) {
+    if (!(error instanceof YamlError)) throw error;
+    throw new InputError(
+      `accumulating resources: accumulating resources from '${entry}': MalformedYAMLError: ${error.message} in File: ${entry}`,
+    );
+  }
 }
 
 /** Loads a kustomization's folder, or a file of objects. */
@@ -177,9 +177,7 @@ function accumulate(read: Read, root: string, entry: string, warn: Warn): Resour
   }
 
   const found: Resource[] = [];
-  for (const part of splitDocuments(content)) {
-    const value = parseYaml(part.text);
-    if (value === null) continue;
+  for (const value of readResources(content, entry)) {
     for (const object of (itemsOfList(value) ?? [value]) as readonly Manifest[]) {
       if (!object?.metadata?.name)
         throw new InputError(

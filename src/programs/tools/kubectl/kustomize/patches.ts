@@ -1,16 +1,9 @@
 // Applies the patches of a kustomization to the resources that they target.
 import { matchesSelector, parseSelector } from '#api/meta/labels.ts';
 import { applyJsonPatch } from '#api/meta/patch/json-patch.ts';
-import { compileRegex } from '#api/regex/regex.ts';
-import {
-  get,
-  set,
-  type MutableObject,
-  isObject,
-  isList,
-  type JsonObject,
-} from '#api/meta/patch/values.ts';
-import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
+import { compileRegex } from '#lang/regex/regex.ts';
+import { get, set, type MutableObject, isObject, isList, type JsonObject } from '#lib/json.ts';
+import { definedFields, nonEmpty } from '#lib/defined-fields.ts';
 import type { Json, ObjectMeta } from '#api/meta/object.ts';
 import { InputError } from '../errors.ts';
 import type { PatchSchema } from '#api/meta/patch/schema.ts';

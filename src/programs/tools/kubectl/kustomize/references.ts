@@ -1,17 +1,18 @@
 // Lists the fields that refer to other objects, so that they can be updated when an object is
 // renamed.
-import { ascending } from '#api/meta/order.ts';
+import { append } from '#lib/collections.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { ascending } from '#lib/order.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
-import { isObject, isList, type JsonObject } from '#api/meta/patch/values.ts';
+import { isObject, isList, type JsonObject } from '#lib/json.ts';
 import { asJson, asObject } from '../objects.ts';
 import type { Resource } from './kustomization.ts';
 import { kinds } from '#api/registry.ts';
 
-/** Maps `Kind/old name` to the new name. */
-type Renames = ReadonlyMap<string, string>;
+/** The objects that a reference may mean, by `Kind/name` for each name that they've had. The closest is last. */
+type Referents = ReadonlyMap<string, readonly Resource[]>;
 
-/** The final names of the objects that `from` can refer to. Of two namesakes, the closer one wins. */
-export function renamesFor(from: Resource, all: readonly Resource[]): Renames {
+function referentsFor(from: Resource, all: readonly Resource[]): Referents {
   const { kind, metadata } = from.object;
   const isBeside = ({ namespaces }: Resource) => namespaces.at(-1) === from.namespaces.at(-1);
   const isVisible = (other: Resource) =>
@@ -22,19 +23,38 @@ export function renamesFor(from: Resource, all: readonly Resource[]): Renames {
   const sharedAffixes = ({ affixes }: Resource) =>
     affixes.filter((each) => from.affixes.includes(each)).length;
 
-  return new Map(
-    all
-      .filter(isVisible)
-      .sort(
-        (a, b) =>
-          Number(isBeside(a)) - Number(isBeside(b)) ||
-          sharedAffixes(a) - sharedAffixes(b) ||
-          b.affixes.length - a.affixes.length,
-      )
-      .flatMap(({ object, names }) =>
-        names.map((name) => [`${object.kind}/${name}`, object.metadata.name] as const),
-      ),
-  );
+  const sorted = all
+    .filter(isVisible)
+    .sort(
+      (a, b) =>
+        Number(isBeside(a)) - Number(isBeside(b)) ||
+        sharedAffixes(a) - sharedAffixes(b) ||
+        b.affixes.length - a.affixes.length,
+    );
+
+  const referents = new Map<string, Resource[]>();
+  for (const each of sorted)
+    for (const name of new Set(each.names)) append(referents, `${each.object.kind}/${name}`, each);
+  return referents;
+}
+
+const finalName = (referents: Referents, kind: string, name: Json): string | undefined =>
+  referents.get(`${kind}/${name}`)?.at(-1)?.object.metadata.name;
+
+/** A reference with a namespace of its own follows only an object that has been in that namespace. */
+function followed(reference: Json, kind: string, referents: Referents): Json {
+  if (!isObject(reference)) return reference;
+
+  const { name, namespace: wanted } = reference;
+  const found = referents
+    .get(`${kind}/${name}`)
+    ?.findLast(
+      ({ isMoved, namespaces }) => isMoved && (!wanted || namespaces.includes(String(wanted))),
+    );
+  if (found === undefined) return reference;
+
+  const { metadata } = found.object;
+  return { ...reference, ...definedFields({ name: metadata.name, namespace: metadata.namespace }) };
 }
 
 /** Keys whose value is an object's name, with that object's kind. */
@@ -63,18 +83,26 @@ const namedByParent: Readonly<Record<string, string>> = {
   secrets: 'Secret',
 };
 /** The fields whose reference has its own `kind`. */
-const typed = new Set(['roleRef', 'subjects', 'scaleTargetRef']);
+const typed = new Set(['roleRef', 'scaleTargetRef']);
 
 /** Kustomize doesn't know the fields of custom kinds, and leaves them alone. */
-export const renameReferences = (object: ApiObject, renames: Renames): ApiObject =>
-  !kinds.some(({ kind }) => kind === object.kind)
-    ? object
-    : asObject(renamed(asJson(object), renames, ''));
+export function withReferencesUpdated(from: Resource, all: readonly Resource[]): ApiObject {
+  const { object } = from;
+  if (!kinds.some(({ kind }) => kind === object.kind)) return object;
+  return asObject(renamed(asJson(object), referentsFor(from, all), '', object.kind));
+}
 
-function renamed(value: Json, renames: Renames, key: string): Json {
-  if (isList(value)) return value.map((item) => renamed(item, renames, key));
+/** `key` is the field that holds `value`, in an object of the kind `owner`. */
+function renamed(value: Json, referents: Referents, key: string, owner: string): Json {
+  if (isList(value)) return value.map((item) => renamed(item, referents, key, owner));
   if (key === 'resourceNames')
-    return renames.get(`ConfigMap/${value}`) ?? renames.get(`Secret/${value}`) ?? value;
+    return (
+      finalName(referents, 'ConfigMap', value) ?? finalName(referents, 'Secret', value) ?? value
+    );
+  // Kustomize doesn't look at a subject's kind.
+  if (key === 'subjects') return followed(value, 'ServiceAccount', referents);
+  if (key === 'service' && owner.endsWith('WebhookConfiguration'))
+    return followed(value, 'Service', referents);
   if (!isObject(value)) return value;
 
   const fields = Object.entries(value).map(([name, inner]) => {
@@ -82,7 +110,9 @@ function renamed(value: Json, renames: Renames, key: string): Json {
     const isReference = kind !== undefined && typeof inner === 'string';
     return [
       name,
-      isReference ? (renames.get(`${kind}/${inner}`) ?? inner) : renamed(inner, renames, name),
+      isReference
+        ? (finalName(referents, kind, inner) ?? inner)
+        : renamed(inner, referents, name, owner),
     ];
   });
 

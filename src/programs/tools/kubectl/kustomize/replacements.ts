@@ -1,6 +1,6 @@
 // kustomize's replacements, which copy a field of one object into fields of others.
 import type { Json } from '#api/meta/object.ts';
-import { isObject, isList } from '#api/meta/patch/values.ts';
+import { isObject, isList } from '#lib/json.ts';
 import { InputError } from '../errors.ts';
 import type { FieldOptions, Replacement, Resource } from './kustomization.ts';
 import { matchesTarget } from './patches.ts';

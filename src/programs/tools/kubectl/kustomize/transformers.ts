@@ -1,8 +1,8 @@
 // The fields of a kustomization that change every object: its namespace, name, labels, annotations,
 // replicas and images.
 import type { Json } from '#api/meta/object.ts';
-import { isList, isObject } from '#api/meta/patch/values.ts';
-import { kinds as builtInKinds } from '#api/registry.ts';
+import { isList, isObject } from '#lib/json.ts';
+import { groupVersion, kinds as builtInKinds } from '#api/registry.ts';
 import { InputError } from '../errors.ts';
 import { asJson, asObject } from '../objects.ts';
 import type { Image, Kustomization, Manifest, Resource } from './kustomization.ts';
@@ -58,11 +58,6 @@ const selectors: readonly Place[] = [
 const serviceReferences: readonly Place[] = [
   { kinds: ['APIService'], path: 'spec.service' },
   {
-    kinds: ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'],
-    path: 'webhooks[].clientConfig.service',
-    ifPresent: true,
-  },
-  {
     kinds: ['CustomResourceDefinition'],
     path: 'spec.conversion.webhook.clientConfig.service',
     ifPresent: true,
@@ -97,13 +92,23 @@ function add(object: Manifest, places: readonly Place[], pairs: Pairs = {}): Man
 
 const metadata = [{ path: 'metadata' }];
 
+/** Kustomize asks no cluster, and takes a kind to be namespaced unless it's in its own old list. */
+const newerKinds =
+  /Admission(Policy|PolicyBinding)$|Review$|^(FlowSchema|PriorityLevelConfiguration|IPAddress|ServiceCIDR|DeviceClass|ResourceSlice|VolumeAttributesClass)$/;
+
+function isClusterScoped({ apiVersion, kind }: Manifest): boolean {
+  const known = builtInKinds.find(
+    (each) => each.kind === kind && groupVersion(each) === apiVersion,
+  );
+
+  return known?.namespaced === false && !newerKinds.test(kind);
+}
+
 function inNamespace(object: Manifest, namespace: string): Manifest {
   if (object.kind === 'Namespace' && object.apiVersion === 'v1')
     return add(object, metadata, { name: namespace });
 
-  // Kustomize asks no cluster, so it takes every custom kind to be namespaced.
-  const isNamespaced = builtInKinds.find(({ kind }) => kind === object.kind)?.namespaced ?? true;
-  return add(object, isNamespaced ? metadata : serviceReferences, { namespace });
+  return add(object, isClusterScoped(object) ? serviceReferences : metadata, { namespace });
 }
 
 /** Sets the namespace, the name's prefix and suffix, the labels and the annotations. */

@@ -1,6 +1,6 @@
 // `-o custom-columns=NAME:.metadata.name,...`
 import { CommandError, messageOf } from '../errors.ts';
-import { goValue } from '#api/meta/go-value.ts';
+import { goValue } from '#lang/go/go-value.ts';
 import { JsonPath, relaxedExpression } from './jsonpath.ts';
 import { tableOptions, TabWriter } from './tab-writer.ts';
 import { itemsOfList } from '../objects.ts';

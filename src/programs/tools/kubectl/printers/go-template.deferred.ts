@@ -1,5 +1,5 @@
 // Go's templates, for `-o go-template`.
-import { ExecError } from '#api/template/template.ts';
+import { ExecError } from '#lang/template/template.ts';
 import { compileGoTemplate } from './go-template.ts';
 
 export default () => ({ compileGoTemplate, ExecError });

@@ -1,7 +1,7 @@
 // `-o go-template`: Go's templates with the two functions that kubectl adds.
-import { decodeBase64 } from '#api/meta/base64.ts';
-import { ParseError } from '#api/template/lexer.ts';
-import { Templates } from '#api/template/template.ts';
+import { decodeBase64 } from '#lib/base64.ts';
+import { ParseError } from '#lang/template/lexer.ts';
+import { Templates } from '#lang/template/template.ts';
 import {
   fromJson,
   func,
@@ -10,7 +10,7 @@ import {
   variadic,
   type Funcs,
   type Value,
-} from '#api/template/values.ts';
+} from '#lang/template/values.ts';
 import { CommandError } from '../errors.ts';
 
 function member(owner: Value, key: Value): Value {

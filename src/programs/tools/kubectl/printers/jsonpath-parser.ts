@@ -33,7 +33,7 @@ export class Parser {
   private start = 0;
 
   constructor(private readonly input: string) {
-    this.parseText(this.root);
+    while (this.position < input.length) this.parseText(this.root);
   }
 
   private next(): string {
@@ -71,7 +71,7 @@ export class Parser {
       if (rest.startsWith('}')) {
         this.position++;
         this.consume();
-        return this.parseText(this.root);
+        return;
       }
 
       if (rest === '[?(') {

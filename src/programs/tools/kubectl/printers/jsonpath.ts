@@ -1,7 +1,7 @@
 // Evaluates kubectl's JSONPath dialect (ranges, filters, unions, slices, recursion), as
 // client-go/util/jsonpath does.
-import { goNumber } from '#api/meta/go-value.ts';
-import { compareBytes, goJson } from '#api/meta/go-text.ts';
+import { goNumber } from '#lang/go/go-value.ts';
+import { compareBytes, goJson } from '#lang/go/go-text.ts';
 import { messageOf } from '../errors.ts';
 import {
   type Node,
@@ -10,6 +10,9 @@ import {
   JsonPathError,
   Parser,
 } from './jsonpath-parser.ts';
+
+/** Each `range` is a level of recursion, and a worker's stack is small. */
+const maxRanges = 100;
 
 export class JsonPath {
   private readonly root: ListNode;
@@ -48,7 +51,7 @@ export class JsonPath {
 
       if (this.beginRange > 0) {
         this.beginRange--;
-        this.inRange++;
+        if (++this.inRange > maxRanges) throw new JsonPathError('the ranges are nested too deeply');
 
         const inside = nodes.slice(i + 1);
         if (results.length > 0)

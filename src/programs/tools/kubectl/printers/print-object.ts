@@ -1,9 +1,9 @@
 // `-o`: one printer per format, chosen by the flags (cli-runtime's PrintFlags).
-import { printYaml } from '#api/yaml/print-yaml.ts';
-import { goValue } from '#api/meta/go-value.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
+import { goValue } from '#lang/go/go-value.ts';
 import { CommandError, InputError, messageOf } from '../errors.ts';
 import { inStructOrder } from '../go-order.ts';
-import { goJson, goJsonIndent, goSyntax, quote } from '#api/meta/go-text.ts';
+import { goJson, goJsonIndent, goSyntax, quote } from '#lang/go/go-text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { printCustomColumns } from './custom-columns.ts';

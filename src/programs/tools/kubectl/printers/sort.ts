@@ -2,9 +2,9 @@
 import { compareQuantity, parseQuantity } from '#api/meta/quantity.ts';
 import { CommandError, messageOf } from '../errors.ts';
 import { goSort } from '../go-sort.ts';
-import { compareBytes } from '#api/meta/go-text.ts';
+import { compareBytes } from '#lang/go/go-text.ts';
 import { JsonPath, relaxedExpression } from './jsonpath.ts';
-import { fromJson, goType } from '#api/template/values.ts';
+import { fromJson, goType } from '#lang/template/values.ts';
 
 /** Throws when no object has the field. */
 export function sortBy<T>(items: readonly T[], field: string, objectOf: (item: T) => unknown): T[] {

@@ -1,7 +1,7 @@
 // Prints the API server's Tables, or a NAME/AGE table if it sent none.
 import type { ApiObject, ListMeta, ListOf, ObjectMeta } from '#api/meta/object.ts';
-import { translateTimestampSince } from '#api/meta/time.ts';
-import { goValue } from '#api/meta/go-value.ts';
+import { translateTimestampSince } from '#lib/time.ts';
+import { goValue } from '#lang/go/go-value.ts';
 import { formatLabels } from '#api/printing/cells.ts';
 import type { TabWriter } from './tab-writer.ts';
 

@@ -1,5 +1,5 @@
 // Splits an awk program into tokens, and passes them to the parser one by one.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 
 /** An error in the program, or an awk feature that Terrarium lacks. */
 export class AwkError extends Error {}

@@ -1,5 +1,5 @@
 // Code shared by the applets: input, and option and file errors.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { usageExitCode } from '#client/options.ts';
 import { FlagError } from '#client/scan-flags.ts';
 import type { ExitCode, Host, Program } from '#kernel/host.ts';

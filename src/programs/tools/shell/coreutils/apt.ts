@@ -1,9 +1,9 @@
 // apt-get update|install|show, apt-mark hold|unhold|showhold, apt-cache madison: packages from the
 // repositories listed in /etc/apt/sources.list.d. Installing only records the version in dpkg's
 // status file, which the program reads the next time it starts. Messages match apt's.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { readOptions } from '#client/options.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { ExitCode, Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,6 +1,6 @@
 // busybox's tar, always with -h, so it follows links. The archive format is in wire/files/tar.ts.
 import { folderMarker } from '#wire/files/folder-marker.ts';
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { readOptions } from '#client/options.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { gunzip, gzip, isGzip } from '#wire/files/gzip.ts';

@@ -1,6 +1,6 @@
 // Renders a node's packet filters as Calico's iptables chains and IP sets. Omits the `cali:`
 // hashes, the profiles and the host's chains.
-import { sha256Hex } from '#api/meta/sha256.ts';
+import { sha256Hex } from '#lib/sha256.ts';
 import type { FilterChain, FilterPeer, FilterPort, PacketFilter } from '#kernel/host.ts';
 import { comment } from '#wire/node/service-rules.ts';
 import type { PodLink } from './ip.ts';

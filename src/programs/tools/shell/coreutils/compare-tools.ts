@@ -2,8 +2,8 @@
 import { readOptions } from '#client/options.ts';
 import { md5 } from '@noble/hashes/legacy.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { encodeUtf8 } from '#api/meta/base64.ts';
-import { sha256Hex } from '#api/meta/sha256.ts';
+import { encodeUtf8 } from '#lib/base64.ts';
+import { sha256Hex } from '#lib/sha256.ts';
 import { diffHunks } from '#api/printing/diff-hunks.ts';
 import type { Program } from '#kernel/host.ts';
 import { applet, inputs } from './applet.ts';

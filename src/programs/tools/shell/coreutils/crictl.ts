@@ -18,7 +18,7 @@ import {
   size,
   table,
 } from '#client/runtime-cli.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import { osOf } from '../os-of.ts';
 
 const shortId = (id: string): string => id.replace(/^sha256:/, '').slice(0, 13);

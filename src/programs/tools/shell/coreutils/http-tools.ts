@@ -1,6 +1,6 @@
 // curl and wget.
 import { readOptions, type Options } from '#client/options.ts';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import { guessesOf, madeUpServer } from '#images/guesses.ts';
 import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';

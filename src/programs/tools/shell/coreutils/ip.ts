@@ -3,7 +3,7 @@
 import { refuseOption, refuseUse } from '#client/options.ts';
 import { sha1 } from '@noble/hashes/legacy.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { bytesOfText } from '#api/meta/byte-text.ts';
+import { bytesOfText } from '#lib/byte-text.ts';
 import type { Host, OperatingSystem } from '#kernel/host.ts';
 import { formatIpv4, isInRanges, parseCidr } from '#kernel/network/cidr.ts';
 import type { AddressStore } from '#wire/node/host-local.ts';

@@ -1,5 +1,5 @@
 // journalctl: the output of the machine's units, and init's messages about them.
-import { parseDuration } from '#api/meta/time.ts';
+import { parseDuration } from '#lib/time.ts';
 import { readOptions } from '#client/options.ts';
 import type { Host, JournalLine } from '#kernel/host.ts';
 import { applet } from './applet.ts';

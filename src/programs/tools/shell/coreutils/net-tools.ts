@@ -1,6 +1,6 @@
 // ifconfig and route: the same data as `ip`, in the older net-tools format. They are read-only.
 import { readOptions } from '#client/options.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { Host } from '#kernel/host.ts';
 import { formatIpv4 } from '#kernel/network/cidr.ts';
 import { simple } from './applet.ts';

@@ -1,6 +1,6 @@
 // The tools that installation guides use to prepare a machine: swapoff, modprobe, lsmod and
 // exportfs. Our machines are already prepared.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { readOptions } from '#client/options.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { readExports } from '#wire/files/nfs-exports.ts';

@@ -1,8 +1,8 @@
 // The parts of openssl that courses use. It creates simulated keys, signing requests and
 // certificates, and prints the last two.
 import { parseSigningRequest } from '#api/certificates/request-facts.ts';
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import { readOptions, type Options } from '#client/options.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,5 +1,5 @@
 // The regular expressions of grep, sed and awk.
-import { compilePerlPattern, type Pattern } from '#api/regex/perl-pattern.ts';
+import { compilePerlPattern, type Pattern } from '#lang/regex/perl-pattern.ts';
 
 export type { Pattern };
 

@@ -1,6 +1,6 @@
 // iptables, ipset, ipvsadm, nft, conntrack: show a machine's current rules for Services and
 // NetworkPolicies, and their effect.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { readOptions } from '#client/options.ts';
 import type {
   Host,

@@ -1,6 +1,6 @@
 // Small tools used by scripts and installation guides: mktemp, envsubst, column and gpg --dearmor.
 import { folderMarker } from '#wire/files/folder-marker.ts';
-import { decodeBase64Bytes, decodeUtf8 } from '#api/meta/base64.ts';
+import { decodeBase64Bytes, decodeUtf8 } from '#lib/base64.ts';
 import { readOptions, refuseUse } from '#client/options.ts';
 import type { Program } from '#kernel/host.ts';
 import { absolutePath } from '../files.ts';

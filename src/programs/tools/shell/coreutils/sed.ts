@@ -1,6 +1,6 @@
 // sed: addresses, blocks, labels and the hold space. It rejects the commands that read, write or
 // run other files.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { readOptions } from '#client/options.ts';
 import { absolutePath } from '../files.ts';
 import { checkSize } from '../limits.ts';

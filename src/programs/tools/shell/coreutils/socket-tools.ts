@@ -2,7 +2,7 @@
 import { readOptions } from '#client/options.ts';
 import type { Host, Program, SocketStatus } from '#kernel/host.ts';
 import { simple } from './applet.ts';
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 
 const numeric = (address: string): string => address.replace(/^localhost:/, '127.0.0.1:');
 

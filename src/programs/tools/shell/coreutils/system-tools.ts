@@ -1,8 +1,8 @@
 // Small system tools: sleep, date, hostname, env, uname, uptime, watch and others.
 import { readOptions, refuseUse } from '#client/options.ts';
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { ascending } from '#api/meta/order.ts';
-import { civilTime, months, weekdays } from '#api/meta/time.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { ascending } from '#lib/order.ts';
+import { civilTime, months, weekdays } from '#lib/time.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { ownPrefix } from '#images/image-facts.ts';

@@ -1,5 +1,5 @@
 // systemctl: starts, stops and shows the machine's units. Messages match systemd's.
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import { readOptions } from '#client/options.ts';
 import { describeGaps } from '#client/settings/start.ts';
 import type { Host, OperatingSystem, UnitAction, UnitStatus, Program } from '#kernel/host.ts';

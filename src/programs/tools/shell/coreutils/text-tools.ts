@@ -1,7 +1,7 @@
 // Small text filters: head, tail, wc, sort, uniq, cut, tr, seq, shuf, base64, xargs, hexdump.
 import { readOptions, refuseUse } from '#client/options.ts';
-import { bytesOf, decodeBase64, encodeBase64Bytes } from '#api/meta/base64.ts';
-import { ascending } from '#api/meta/order.ts';
+import { bytesOf, decodeBase64, encodeBase64Bytes } from '#lib/base64.ts';
+import { ascending } from '#lib/order.ts';
 import { guessesOf, traceAssumed } from '#images/guesses.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';

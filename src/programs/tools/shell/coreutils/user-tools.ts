@@ -1,7 +1,7 @@
 // id, whoami, chown and chgrp.
 import { lacksChown } from '#api/core/capabilities.ts';
 import { readOptions, refuseUse } from '#client/options.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { idOf, parseAccounts } from '#images/accounts.ts';
 import { absolutePath, treeOf } from '../files.ts';

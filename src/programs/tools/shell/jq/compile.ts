@@ -144,8 +144,13 @@ export function compile(text: string): Filter {
   return filter;
 }
 
+/** A worker's stack is small. A level of nesting takes about four times as much as an operator. */
+const maxDepth = 320;
+const nestingCost = 4;
+
 class Compiler {
   #rest: string;
+  #depth = 0;
 
   constructor(text: string) {
     this.#rest = text;
@@ -170,6 +175,17 @@ class Compiler {
       `syntax error, unexpected ${this.next === '' ? 'end of file' : `'${this.next}'`}`,
     );
   }
+  #deepen(cost: number): void {
+    this.#depth += cost;
+    if (this.#depth > maxDepth)
+      throw new JqSyntaxError('the filter is too deep for this simulation');
+  }
+  #nested(read: () => Filter): Filter {
+    const depth = this.#depth;
+    const filter = read();
+    this.#depth = depth;
+    return filter;
+  }
   #until(close: string): Filter {
     const inner = this.pipeline();
     this.need(close);
@@ -181,8 +197,12 @@ class Compiler {
 
   /** `weakest` is 1 where a comma ends the filter. */
   pipeline(weakest = 0): Filter {
-    const first = this.#operation(weakest);
-    return this.#take('|') ? pipe(first, this.pipeline(weakest)) : first;
+    return this.#nested(() => {
+      this.#deepen(nestingCost);
+
+      const first = this.#operation(weakest);
+      return this.#take('|') ? pipe(first, this.pipeline(weakest)) : first;
+    });
   }
 
   #operation(level: number): Filter {
@@ -190,8 +210,17 @@ class Compiler {
     if (operators === undefined) return this.#binding();
 
     let left = this.#operation(level + 1);
-    while (operators.includes(this.next))
-      left = metered(join(this.#pop(), left, this.#operation(level + 1)));
+    while (operators.includes(this.next)) {
+      this.#deepen(1);
+      left = metered(
+        join(
+          this.#pop(),
+          left,
+          this.#nested(() => this.#operation(level + 1)),
+        ),
+      );
+    }
+
     return left;
   }
 
@@ -211,6 +240,7 @@ class Compiler {
     for (;;) {
       const step = this.#step();
       if (step === undefined && !this.#take('?')) return metered(term);
+      this.#deepen(1);
       if (step === undefined) term = attempt(term);
       else {
         const isOptional = this.#take('?');
@@ -264,10 +294,12 @@ class Compiler {
       case '{':
         return this.#object();
       case '-':
+        this.#deepen(1);
         return join('-', constant(0), this.#term());
       case 'if':
         return this.#condition();
       case 'try':
+        this.#deepen(1);
         return attempt(this.#term(), this.#take('catch') ? this.#term() : undefined);
       case 'reduce':
         return this.#reduction();

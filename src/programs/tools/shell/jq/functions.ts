@@ -1,7 +1,8 @@
 // jq's built-in functions and formats, by `name/number of arguments`.
-import { decodeBase64, encodeBase64, encodeUtf8 } from '#api/meta/base64.ts';
-import { formatTime, parseTime } from '#api/meta/time.ts';
-import { compileRegex, type Match } from '#api/regex/regex.ts';
+import { parseJson } from '#lang/json/parse-json.ts';
+import { decodeBase64, encodeBase64, encodeUtf8 } from '#lib/base64.ts';
+import { formatTime, parseTime } from '#lib/time.ts';
+import { compileRegex, type Match } from '#lang/regex/regex.ts';
 import {
   childrenOf,
   compare,
@@ -44,7 +45,7 @@ const keys = (value: Json) =>
 
 function parse(value: Json): Json {
   try {
-    return JSON.parse(text(value)) as Json;
+    return parseJson(text(value)) as Json;
   } catch {
     return fail(`${describe(value)} is not valid JSON`);
   }

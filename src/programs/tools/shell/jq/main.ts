@@ -1,5 +1,7 @@
 // jq: its options, input and output. The existing pure JavaScript ports return wrong results for
 // `keys`, `//` and `."a.b"`.
+import { JsonTooDeep, parseJson } from '#lang/json/parse-json.ts';
+import { isOverflow } from '#lib/stack-overflow.ts';
 import { readOptions } from '#client/options.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -29,8 +31,10 @@ function parseValues(text: string): Json[] {
   const values: Json[] = [];
   const parse = (from: number, to?: number): void => {
     try {
-      values.push(JSON.parse(text.slice(from, to)) as Json);
-    } catch {
+      values.push(parseJson(text.slice(from, to)) as Json);
+    } catch (error) {
+      if (error instanceof JsonTooDeep)
+        throw new JqError('parse error: Exceeds depth limit for parsing');
       throw new JqError(
         `parse error: Invalid literal at line ${text.slice(0, from).split('\n').length}`,
       );
@@ -139,7 +143,7 @@ export const jq = applet('jq', function* (host, args) {
     if (error instanceof JqSyntaxError)
       host.output.error(`jq: error: ${error.message}\njq: 1 compile error\n`);
     else if (error instanceof JqError) host.output.error(`jq: ${error.message}\n`);
-    else if (error instanceof RangeError)
+    else if (isOverflow(error))
       host.output.error(
         'jq: error: a value or the filter is too deep or too long for this simulation\n',
       );

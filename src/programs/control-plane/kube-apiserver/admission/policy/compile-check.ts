@@ -11,7 +11,7 @@ import type {
   WebhookConfiguration,
 } from '#api/admissionregistration/types.ts';
 import type { Compiled, Environment } from '#api/cel/environment.ts';
-import { bool, nullType, string } from '#api/cel/types.ts';
+import { bool, nullType, string } from '#lang/cel/types.ts';
 import type { FieldError } from '#api/contract.ts';
 import type { MatchCondition } from '#api/generated/admissionregistration-v1.ts';
 import { invalid } from '#api/validation/field-error.ts';

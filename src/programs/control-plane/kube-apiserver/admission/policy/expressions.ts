@@ -2,11 +2,11 @@
 // declares them.
 import cel from '#api/cel/engine.deferred.ts';
 import type { Budget, Evaluated, Program } from '#api/cel/environment.ts';
-import { conditionsCostBudget, outOfBudget } from '#api/cel/limits.ts';
+import { conditionsCostBudget, outOfBudget } from '#lang/cel/limits.ts';
 import { AuthorizerHandle, ResourceCheck, type Access } from '#api/cel/library/authz.ts';
-import { CelError, fromJson, type CelMap, type CelValue } from '#api/cel/values.ts';
+import { CelError, fromJson, type CelMap, type CelValue } from '#lang/cel/values.ts';
 import type { MatchCondition } from '#api/generated/admissionregistration-v1.ts';
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import type { Json } from '#api/meta/object.ts';
 import type { StoredObject } from '../../storage/watch-cache.ts';
 import { convert, nameOf, ownResource, type Match } from '../match.ts';

@@ -8,12 +8,12 @@ import type {
 } from '#api/admissionregistration/types.ts';
 import cel from '#api/cel/engine.deferred.ts';
 import type { Budget, Program } from '#api/cel/environment.ts';
-import { outOfBudget, runtimeCostBudget } from '#api/cel/limits.ts';
-import { declare, type Library } from '#api/cel/function.ts';
-import { bool, dyn, listOf, objectOf, string, type CelType } from '#api/cel/types.ts';
-import { CelError, toJson } from '#api/cel/values.ts';
+import { outOfBudget, runtimeCostBudget } from '#lang/cel/limits.ts';
+import { declare, type Library } from '#lang/cel/function.ts';
+import { bool, dyn, listOf, objectOf, string, type CelType } from '#lang/cel/types.ts';
+import { CelError, toJson } from '#lang/cel/values.ts';
 import type { Mutation } from '#api/generated/admissionregistration-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { Json } from '#api/meta/object.ts';
 import { applyJsonPatch } from '#api/meta/patch/json-patch.ts';
 import { mergeTyped } from '#api/meta/patch/typed.ts';

@@ -8,8 +8,8 @@ import type {
 import { compileVariables, environmentOf } from '#api/admissionregistration/environment.ts';
 import cel from '#api/cel/engine.deferred.ts';
 import type { Budget, Evaluated, Program } from '#api/cel/environment.ts';
-import { outOfBudget, runtimeCostBudget } from '#api/cel/limits.ts';
-import { bool, nullType, string } from '#api/cel/types.ts';
+import { outOfBudget, runtimeCostBudget } from '#lang/cel/limits.ts';
+import { bool, nullType, string } from '#lang/cel/types.ts';
 import type { Validation } from '#api/generated/admissionregistration-v1.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,7 +1,7 @@
 // Builds the AdmissionReview for a webhook and interprets its response.
 import { randomUuid } from '#client/uuid.ts';
 import type { Webhook } from '#api/admissionregistration/types.ts';
-import { decodeBase64 } from '#api/meta/base64.ts';
+import { decodeBase64 } from '#lib/base64.ts';
 import type { Json, Status } from '#api/meta/object.ts';
 import { convert, ownResource, type Match } from '../match.ts';
 import { type AdmissionContext, type AdmissionRequest, fieldsOf } from '../plugin.ts';

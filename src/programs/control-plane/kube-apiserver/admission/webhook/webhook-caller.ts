@@ -2,7 +2,7 @@
 // the CA in its configuration.
 import type { Webhook } from '#api/admissionregistration/types.ts';
 import type { ServiceSpec } from '#api/generated/core-v1.ts';
-import { decodeBase64 } from '#api/meta/base64.ts';
+import { decodeBase64 } from '#lib/base64.ts';
 import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';

@@ -1,6 +1,6 @@
 // Tests webhooks over the simulated network, with agnhost's webhook on a separate machine.
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { ApiClient, ResourceRef } from '#client/contract.ts';
 import type { Program } from '#kernel/host.ts';

@@ -3,8 +3,8 @@
 import { environmentOf } from '#api/admissionregistration/environment.ts';
 import type { Webhook, WebhookConfiguration } from '#api/admissionregistration/types.ts';
 import type { Program } from '#api/cel/environment.ts';
-import { bool } from '#api/cel/types.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { bool } from '#lang/cel/types.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Json, Status } from '#api/meta/object.ts';
 import { applyJsonPatch } from '#api/meta/patch/json-patch.ts';
 import { ApiError } from '#client/api-error.ts';

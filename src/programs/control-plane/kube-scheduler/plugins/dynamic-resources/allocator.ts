@@ -11,7 +11,7 @@ import type {
   DeviceSelector,
   ResourceClaim,
 } from '#api/generated/resource-v1.ts';
-import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, nonEmpty, omitEmpty } from '#lib/defined-fields.ts';
 import { compareQuantity, quantityOf } from '#api/meta/quantity.ts';
 import {
   type Alternative,

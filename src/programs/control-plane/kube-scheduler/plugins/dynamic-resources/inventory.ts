@@ -3,7 +3,7 @@ import { compileNodeTerm } from '#api/core/node-selector.ts';
 import type { Place } from '#api/core/volume-match.ts';
 import type { NodeSelector } from '#api/generated/core-v1.ts';
 import type { Device, ResourceSlice } from '#api/generated/resource-v1.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { quantityOf } from '#api/meta/quantity.ts';
 
 export interface Offer {

@@ -1,6 +1,6 @@
 // The default spread constraints for pods of a Service, ReplicaSet or StatefulSet that don't
 // specify their own (system defaulting).
-import { merged } from '#api/meta/merged.ts';
+import { merged } from '#lib/merged.ts';
 import type { LabelSelector, LabelSelectorRequirement } from '#api/generated/meta-v1.ts';
 import type { ClusterView } from '../../framework.ts';
 import type { PodInfo, SpreadConstraint } from '../../pod-info.ts';

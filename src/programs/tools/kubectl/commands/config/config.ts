@@ -1,9 +1,9 @@
 // kubectl config: the kubeconfig file.
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import { type Command, outputFlags } from '../../command.ts';
 import { CommandError, InputError, ManyErrors, SilentExit, usageError } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import {
   canonical,
   entryOf,
@@ -16,7 +16,7 @@ import {
 } from '../../kubeconfig.ts';
 import { helpText } from '../../help.ts';
 import type { Kubectl } from '../../kubectl.ts';
-import { goJsonIndent } from '#api/meta/go-text.ts';
+import { goJsonIndent } from '#lang/go/go-text.ts';
 import { objectPrinter } from '../../printers/print-object.ts';
 import { TabWriter, tableOptions } from '../../printers/tab-writer.ts';
 import { read, current, write, checkArgs } from './config-file.ts';

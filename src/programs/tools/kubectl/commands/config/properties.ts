@@ -1,6 +1,6 @@
 // `config set` and `unset`: a kubeconfig's properties, and how a dotted name resolves to one
 // (kubectl/pkg/cmd/config: navigation_step_parser.go, set.go).
-import { decodeBase64, encodeBase64 } from '#api/meta/base64.ts';
+import { decodeBase64, encodeBase64 } from '#lib/base64.ts';
 import { CommandError } from '../../errors.ts';
 import { parseBool } from '#client/pflag.ts';
 import { entryOf, entriesOf, type Fields } from '../../kubeconfig.ts';

@@ -1,5 +1,5 @@
 // kubectl config set-context, set-cluster and set-credentials.
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import type { Command } from '../../command.ts';
 import { CommandError } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';

@@ -1,14 +1,14 @@
 // kubectl create configmap | secret generic | secret tls | secret docker-registry
 import { folderMarker } from '#wire/files/folder-marker.ts';
-import { bytesOf, encodeBase64, encodeBase64Bytes } from '#api/meta/base64.ts';
-import { omitEmpty } from '#api/meta/defined-fields.ts';
+import { bytesOf, encodeBase64, encodeBase64Bytes } from '#lib/base64.ts';
+import { omitEmpty } from '#lib/defined-fields.ts';
 import { isConfigMapKey, isEnvVarName } from '#api/meta/names.ts';
 import type { Command } from '../../command.ts';
 import { CommandError, InputError } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { quote } from '#api/meta/go-text.ts';
+import { quote } from '#lang/go/go-text.ts';
 import type { Kubectl } from '../../kubectl.ts';
-import { generatedNameHash } from '#api/meta/sha256.ts';
+import { generatedNameHash } from '#lib/sha256.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { absolute } from '../../manifest-files.ts';
 import { mappings } from '../../mappings.ts';

@@ -3,7 +3,7 @@ import { lastAppliedAnnotation } from '#api/meta/well-known.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Mapping } from '../../discovery.ts';
 import { CommandError, messageOf } from '../../errors.ts';
-import { goJson } from '#api/meta/go-text.ts';
+import { goJson } from '#lang/go/go-text.ts';
 import type { ApiObject, ObjectMeta } from '#api/meta/object.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { ResultPrinter } from '../../printers/print-object.ts';

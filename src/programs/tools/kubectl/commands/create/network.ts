@@ -1,7 +1,7 @@
 // kubectl create service ... | ingress
 import type { ServicePort, ServiceSpec } from '#api/generated/core-v1.ts';
 import type { HTTPIngressPath, IngressBackend, IngressTLS } from '#api/generated/networking-v1.ts';
-import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, nonEmpty } from '#lib/defined-fields.ts';
 import type { Command } from '../../command.ts';
 import type { Task } from '#kernel/task.ts';
 import { isDns1123Subdomain } from '#api/meta/names.ts';

@@ -1,7 +1,7 @@
 // kubectl create role | clusterrole | rolebinding | clusterrolebinding
 import type { PolicyRule, Subject } from '#api/generated/rbac-v1.ts';
-import { omitEmpty } from '#api/meta/defined-fields.ts';
-import { ascending } from '#api/meta/order.ts';
+import { omitEmpty } from '#lib/defined-fields.ts';
+import { ascending } from '#lib/order.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Command } from '../../command.ts';
 import type { Mapping } from '../../discovery.ts';

@@ -1,7 +1,7 @@
 // kubectl create namespace | serviceaccount | quota | priorityclass | poddisruptionbudget | token
 import type { TokenRequest } from '#api/generated/authentication-v1.ts';
 import type { LabelSelector, LabelSelectorRequirement } from '#api/generated/meta-v1.ts';
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import { type Command, outputFlags } from '../../command.ts';
 import { parseQuantity } from '#api/meta/quantity.ts';
 import { parseSelector } from '#api/meta/labels.ts';

@@ -1,6 +1,6 @@
 // kubectl create deployment | job | cronjob
 import type { CronJob, Job } from '#api/generated/batch-v1.ts';
-import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, nonEmpty } from '#lib/defined-fields.ts';
 import {
   dryRunFlag,
   fieldManagerFlag,

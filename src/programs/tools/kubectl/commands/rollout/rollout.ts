@@ -1,7 +1,7 @@
 // kubectl rollout history | undo | pause | resume | restart
 import { lastAppliedAnnotation, revisionAnnotation } from '#api/meta/well-known.ts';
 import type { Task } from '#kernel/task.ts';
-import { formatTime } from '#api/meta/time.ts';
+import { formatTime } from '#lib/time.ts';
 import {
   dryRunFlag,
   fieldManagerFlag,
@@ -13,7 +13,7 @@ import {
 import type { Info } from '../../builder.ts';
 import { CommandError, throwAll } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { goJson } from '#api/meta/go-text.ts';
+import { goJson } from '#lang/go/go-text.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
 import type { PodTemplateSpec } from '#api/generated/core-v1.ts';
 import type { ReplicaSet, ControllerRevision, DeploymentSpec } from '#api/generated/apps-v1.ts';
@@ -21,18 +21,13 @@ import type { Kubectl } from '../../kubectl.ts';
 import { describePodTemplate } from '../../describe/pod-template.ts';
 import { DescribeWriter } from '../../describe/writer.ts';
 import { mappings } from '../../mappings.ts';
-import { objectPrinter, ResultPrinter } from '../../printers/print-object.ts';
-import {
-  dryRunOf,
-  dryRunSuffix,
-  fetchTargets,
-  listObjects,
-  nameOf,
-  patchObject,
-  selectorText,
-} from '../act.ts';
+import { objectPrinter, ResultPrinter, nameOf } from '../../printers/print-object.ts';
 import { rolloutStatus } from './status.ts';
 import { withKindOf } from '../../objects.ts';
+import { dryRunOf, dryRunSuffix } from '../../write-flags.ts';
+import { fetchTargets, listObjects } from '../targets.ts';
+import { patchObject } from '../patching.ts';
+import { selectorText } from '#api/meta/labels.ts';
 
 const changeCause = 'kubernetes.io/change-cause';
 const targetFlags = [...fileFlags, ...outputFlags, selectorFlag, dryRunFlag];

@@ -5,8 +5,8 @@ import { fileFlags, selectorFlag } from '../../command.ts';
 import type { Command } from '../../command.ts';
 import { CommandError, throwAll } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { fetchTargets } from '../act.ts';
 import { watchUntil } from '../wait.ts';
+import { fetchTargets } from '../targets.ts';
 
 interface Progress {
   readonly text: string;

@@ -1,6 +1,6 @@
 // Shared by the subcommands of `kubectl set`: changes pod templates and sends the difference as a
 // patch.
-import { equal, isObject } from '#api/meta/patch/values.ts';
+import { equal, isObject } from '#lib/json.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Info } from '../../builder.ts';
@@ -18,16 +18,12 @@ import type { ApiObject, Json } from '#api/meta/object.ts';
 import type { PodSpec } from '#api/generated/core-v1.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { ResultPrinter } from '../../printers/print-object.ts';
-import {
-  dryRunOf,
-  dryRunSuffix,
-  fetchTargets,
-  patchObject,
-  podSpecPath,
-  atPath,
-  computeChange,
-} from '../act.ts';
 import { withKindOf, asJson, asObject } from '../../objects.ts';
+import { dryRunOf, dryRunSuffix } from '../../write-flags.ts';
+import { fetchTargets } from '../targets.ts';
+import { patchObject, computeChange } from '../patching.ts';
+import { podSpecPath } from './pod-spec-path.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 export const shared = [
   ...fileFlags,
@@ -110,7 +106,7 @@ export function* changeTemplates(
       if (path === undefined)
         throw new CommandError(`${info.mapping.resource}/${info.name} has no pod template`);
 
-      const spec = change((atPath(info.object, path) ?? {}) as PodSpec, info);
+      const spec = change((valueAt(info.object, path) ?? {}) as PodSpec, info);
       const changed = asObject(withAtPath(asJson(info.object), path, asJson(spec)));
       const answer = yield* withErrorPrefix(
         patchProblems[operation] ?? '',

@@ -1,11 +1,11 @@
 // kubectl set env.
-import { decodeBase64 } from '#api/meta/base64.ts';
+import { decodeBase64 } from '#lib/base64.ts';
 import { isEnvVarName } from '#api/meta/names.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Command } from '../../command.ts';
 import { CommandError, throwAll } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { quote } from '#api/meta/go-text.ts';
+import { quote } from '#lang/go/go-text.ts';
 import type {
   PodSpec,
   EnvVar,
@@ -16,8 +16,10 @@ import type {
 } from '#api/generated/core-v1.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { filesGiven, readStdin } from '../../manifest-files.ts';
-import { atPath, fetchTargets, podSpecPath } from '../act.ts';
 import { shared, splitArgs, changeTemplates, matches } from './change-templates.ts';
+import { valueAt } from '#lib/value-at.ts';
+import { fetchTargets } from '../targets.ts';
+import { podSpecPath } from './pod-spec-path.ts';
 
 export const env: Command = {
   name: 'env',
@@ -144,7 +146,7 @@ function* listEnv(k: Kubectl, resources: readonly string[], pattern: string): Ta
   for (const info of infos) {
     const path = podSpecPath(info.object);
     const spec =
-      path === undefined ? undefined : (atPath(info.object, path) as PodSpec | undefined);
+      path === undefined ? undefined : (valueAt(info.object, path) as PodSpec | undefined);
 
     for (const container of [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]) {
       if (!matches(pattern, container.name)) continue;

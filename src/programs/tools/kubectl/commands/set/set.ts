@@ -5,18 +5,20 @@ import { missingResource } from '../../builder.ts';
 import { recordFlag, type Command } from '../../command.ts';
 import { CommandError, throwAll } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
-import { quote } from '#api/meta/go-text.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { quote } from '#lang/go/go-text.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Container, Service, ResourceRequirements } from '#api/generated/core-v1.ts';
 import type { Subject, RoleBinding } from '#api/generated/rbac-v1.ts';
 import { filesGiven } from '../../manifest-files.ts';
 import { patchSchemaFor } from '../../patch-schema.ts';
 import { ResultPrinter } from '../../printers/print-object.ts';
-import { dryRunOf, dryRunSuffix, fetchTargets, patchObject, withResourceVersion } from '../act.ts';
 import { labelSelector } from '../create/simple.ts';
 import { shared, sendChange, changeTemplates, matches } from './change-templates.ts';
 import { env } from './env.ts';
 import { withKindOf, asJson } from '../../objects.ts';
+import { dryRunOf, dryRunSuffix } from '../../write-flags.ts';
+import { fetchTargets } from '../targets.ts';
+import { patchObject, withResourceVersion } from '../patching.ts';
 
 /** In `set image`, arguments without `=` are resources. */
 const isPair = (arg: string): boolean => arg.includes('=');
