@@ -1,16 +1,16 @@
 // The queries that the page makes on an Application. Simulated and real clusters use the same
 // functions.
 import type { ApiObject } from '#api/meta/object.ts';
-import { diagnose, type Diagnosis } from './diagnosis/diagnose.ts';
-import { grantsOf, type Grant } from './apps/access.ts';
-import type { Application } from './view/application.ts';
-import type { Ref } from './view/catalog.ts';
-import { deriveGraph } from './apps/derive-graph.ts';
-import type { AppGraph } from './apps/graph.ts';
-import { planGraph } from './apps/plan.ts';
-import type { MapDetails, MapQuestion } from './map/details.ts';
-import { findAdditions, type Additions } from './diagnosis/additions.ts';
-import { sitesOf, type Site } from './view/sites.ts';
+import { diagnose, type Diagnosis } from './judge/diagnosis/diagnose.ts';
+import { grantsOf, type Grant } from './draw/apps/access.ts';
+import type { Application } from './model/application.ts';
+import type { Ref } from './model/catalog.ts';
+import { deriveGraph } from './draw/apps/derive-graph.ts';
+import type { AppGraph } from './model/apps/graph.ts';
+import { planGraph } from './draw/apps/plan.ts';
+import type { MapDetails, MapQuestion } from './draw/map/details.ts';
+import { findAdditions, type Additions } from './judge/diagnosis/additions.ts';
+import { sitesOf, type Site } from './model/sites.ts';
 import mapCode from './map.deferred.ts';
 
 /** The options of a request for the application's picture. */

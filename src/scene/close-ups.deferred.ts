@@ -1,4 +1,4 @@
 // The models of all close-ups.
-import { closeUpOf } from './closeups/close-up.ts';
+import { closeUpOf } from './model/closeups/close-up.ts';
 
 export default () => ({ closeUpOf });

@@ -1,11 +1,11 @@
 // Tests which step of a story a lesson holds on screen.
 import { expect, it } from 'vitest';
-import { verbatim } from '#actions/text.ts';
-import type { AnnotatedModel } from './closeups/annotated.ts';
-import type { RequestModel } from './closeups/control-plane/request.ts';
+import { verbatim } from '#text/text.ts';
+import type { AnnotatedModel } from './model/closeups/annotated.ts';
+import type { RequestModel } from './model/closeups/control-plane/request.ts';
 import { findKeyMoment } from './key-moment.ts';
-import type { Moment } from './history/moments.ts';
-import type { Story } from './story/story.ts';
+import type { Moment } from './record/moments.ts';
+import type { Story } from './tell/story/story.ts';
 
 /** A run with one input, whose story has a step for each listing. */
 function findHeld(about: string, listings: readonly string[]) {

@@ -1,10 +1,10 @@
 // Finds the moment when a mechanism acted on a recent input. A lesson freezes it on screen, because
 // a live close-up can't show a gap that closes between two frames.
-import { defineText, type Sentence } from '#actions/text.ts';
+import { defineText, type Sentence } from '#text/text.ts';
 import type { EventId } from '#kernel/host.ts';
-import type { CloseUp, CloseUpName, Subject } from './closeups/close-up.ts';
-import type { Moment } from './history/moments.ts';
-import type { Story, StoryStep } from './story/story.ts';
+import type { CloseUp, CloseUpName, Subject } from './model/closeups/close-up.ts';
+import type { Moment } from './record/moments.ts';
+import type { Story, StoryStep } from './tell/story/story.ts';
 
 export interface KeyMomentFilter {
   readonly closeUp: CloseUpName;

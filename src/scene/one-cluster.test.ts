@@ -2,10 +2,10 @@
 // reason for an object's state.
 import { describe, expect, it } from 'vitest';
 import type { ApiObject } from '#api/meta/object.ts';
-import { Workbench } from './apps/testing/workbench.ts';
+import { Workbench } from './draw/apps/testing/workbench.ts';
 import { reasonFor } from './reason.ts';
-import { say } from './story/testing/words.ts';
-import { shortMachine } from './history/names.ts';
+import { say } from './tell/story/testing/words.ts';
+import { shortMachine } from './record/names.ts';
 
 const object = (kind: string, name: string, rest: object, apiVersion = 'v1') => ({
   apiVersion,

@@ -1,8 +1,8 @@
 // The open entry's outcome and the latest fault's close-up, which the first screen doesn't have.
-import { closeUpsOf, findMechanism } from './outcomes/mechanism.ts';
-import { changedWorkloads, commandOutcome, faultOutcome } from './outcomes/outcome.ts';
-import { lostDataOutcomes, workloadOutcomes } from './outcomes/workload-outcomes.ts';
-import { commandBadge, faultBadge, repairBadge } from './outcomes/badge.ts';
+import { closeUpsOf, findMechanism } from './tell/outcomes/mechanism.ts';
+import { changedWorkloads, commandOutcome, faultOutcome } from './tell/outcomes/outcome.ts';
+import { lostDataOutcomes, workloadOutcomes } from './tell/outcomes/workload-outcomes.ts';
+import { commandBadge, faultBadge, repairBadge } from './tell/outcomes/badge.ts';
 
 export default () => ({
   closeUpsOf,

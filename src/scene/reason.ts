@@ -1,9 +1,9 @@
 // What an element's recorded state means, in one sentence. It names no cause for a failing pod:
-// the inspector shows the diagnosis for that, and `history/why.ts` has the chain of events.
-import { defineTexts } from '#actions/text.ts';
-import { podVerdict } from './facts/verdicts.ts';
-import type { MachineRecord, NodeRecord, PodRecord, ProcessRecord } from './history/records.ts';
-import type { Sentence } from './history/sentences.ts';
+// the inspector shows the diagnosis for that, and `record/why.ts` has the chain of events.
+import { defineTexts } from '#text/text.ts';
+import { podVerdict } from './model/facts/verdicts.ts';
+import type { MachineRecord, NodeRecord, PodRecord, ProcessRecord } from './record/records.ts';
+import type { Sentence } from './record/sentences.ts';
 
 const reasonTexts = defineTexts('reason', {
   object: 'The API server stores objects like this one in etcd.',

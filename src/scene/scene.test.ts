@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { podStatusText } from '#api/core/pod-row.ts';
 import type { TraceEvent } from '#kernel/world.ts';
-import { parseKey } from './history/reducers/stored-object.ts';
+import { parseKey } from './record/reducers/stored-object.ts';
 import { Scene } from './scene.ts';
 
 /** A trace that numbers its events and tracks their causes by name. */

@@ -1,22 +1,22 @@
 // The scene of one run. It receives every trace event and maintains the records, moments and
 // stories.
 import type { HoldReport } from '#wire/waits.ts';
-import { locateCall, placeOfError } from './causes/stop-place.ts';
-import { FailedRequests } from './causes/failed-requests.ts';
-import { memoize } from '#api/meta/memoize.ts';
+import { locateCall, placeOfError } from './model/causes/stop-place.ts';
+import { FailedRequests } from './model/causes/failed-requests.ts';
+import { memoize } from '#lib/memoize.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { KernelEvent, MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { CredentialReport } from '#programs/control-plane/kube-apiserver/events.ts';
 import type { EvictionReport, FolderReport, PreStopReport } from '#programs/node/kubelet/events.ts';
-import { Application, isSystemNamespace } from './view/application.ts';
-import { catalogAt, refOf } from './view/catalog.ts';
-import { Observations } from './view/observations.ts';
-import { Infrastructure } from './view/infrastructure.ts';
-import { ReducerContext } from './history/reducer-context.ts';
-import { reduceCloud } from './history/reducers/cloud.ts';
-import { StoreReducer } from './history/reducers/etcd.ts';
-import { FolderReducer } from './history/reducers/folders.ts';
-import { reduceKernel, newProcess, WireReducer } from './history/reducers/kernel.ts';
+import { Application, isSystemNamespace } from './model/application.ts';
+import { catalogAt, refOf } from './model/catalog.ts';
+import { Observations } from './model/observations.ts';
+import { Infrastructure } from './model/infrastructure.ts';
+import { ReducerContext } from './record/reducer-context.ts';
+import { reduceCloud } from './record/reducers/cloud.ts';
+import { StoreReducer } from './record/reducers/etcd.ts';
+import { FolderReducer } from './record/reducers/folders.ts';
+import { reduceKernel, newProcess, WireReducer } from './record/reducers/kernel.ts';
 import {
   reduceApiserver,
   reduceContainerd,
@@ -25,38 +25,38 @@ import {
   reduceLease,
   reduceLoopStart,
   reduceTraffic,
-} from './history/reducers/processes.ts';
-import { ProxyRulesReducer } from './history/reducers/proxy-rules.ts';
-import { WaitReducer } from './history/reducers/waits.ts';
-import { EffectLog } from './story/effects/effect-log.ts';
-import { KeyStore } from './history/key-store.ts';
-import { Moments, type Moment } from './history/moments.ts';
-import type { MachineRecord } from './history/records.ts';
-import type { KeyParts } from './history/reducers/stored-object.ts';
-import { SceneStore } from './history/scene-store.ts';
-import { Stories } from './story/stories.ts';
-import type { Story, StoryStep } from './story/story.ts';
-import type { TracedEvent } from './history/describe-event.ts';
-import { TraceStore } from './history/trace-store.ts';
-import { leadsTo, stepsOf, why, type WhyStep } from './history/why.ts';
-import type { CloseUp, Subject } from './closeups/close-up.ts';
+} from './record/reducers/processes.ts';
+import { ProxyRulesReducer } from './record/reducers/proxy-rules.ts';
+import { WaitReducer } from './record/reducers/waits.ts';
+import { EffectLog } from './judge/effects/effect-log.ts';
+import { KeyStore } from './record/key-store.ts';
+import { Moments, type Moment } from './record/moments.ts';
+import type { MachineRecord } from './record/records.ts';
+import type { KeyParts } from './record/reducers/stored-object.ts';
+import { SceneStore } from './record/scene-store.ts';
+import { Stories } from './tell/story/stories.ts';
+import type { Story, StoryStep } from './tell/story/story.ts';
+import type { TracedEvent } from './record/describe-event.ts';
+import { TraceStore } from './record/trace-store.ts';
+import { leadsTo, stepsOf, why, type WhyStep } from './record/why.ts';
+import type { CloseUp, Subject } from './model/closeups/close-up.ts';
 import closeUps from './close-ups.deferred.ts';
-import type { Problem } from './diagnosis/problem.ts';
-import type { ChosenFocus } from './map/choose-focus.ts';
+import type { Problem } from './judge/diagnosis/problem.ts';
+import type { ChosenFocus } from './draw/map/choose-focus.ts';
 import mapCode from './map.deferred.ts';
-import { LastChange } from './history/last-change.ts';
-import { EventLog } from './view/event-log.ts';
-import { FileLog } from './view/file-log.ts';
-import { RequestLog } from './view/request-log.ts';
+import { LastChange } from './record/last-change.ts';
+import { EventLog } from './record/event-log.ts';
+import { FileLog } from './record/file-log.ts';
+import { RequestLog } from './record/request-log.ts';
 import type { RouteReport } from '#client/events.ts';
-import { Snapshot, type History } from './view/snapshot.ts';
+import { Snapshot, type History } from './model/snapshot.ts';
 import type { AnswerReport, TrafficEvent } from '#programs/outside/traffic/events.ts';
 import { serviceOfTarget } from '#wire/address.ts';
-import { FaultLog } from './history/fault-log.ts';
-import { valueAt } from './history/series.ts';
-import { TimelineRecorder } from './timeline/recorder.ts';
-import { Visits } from './view/visits.ts';
-import { rankRecords } from './view/subject.ts';
+import { FaultLog } from './record/fault-log.ts';
+import { valueAt } from './record/series.ts';
+import { TimelineRecorder } from './judge/availability/recorder.ts';
+import { Visits } from './record/visits.ts';
+import { rankRecords } from './model/subject.ts';
 
 export interface SceneSetup {
   readonly epochMs: number;

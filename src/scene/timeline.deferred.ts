@@ -1,4 +1,4 @@
 // The timeline's lanes, which the first screen doesn't have.
-import { buildTimeline } from './timeline/build.ts';
+import { buildTimeline } from './draw/timeline/build.ts';
 
 export default () => ({ buildTimeline });

@@ -1,28 +1,28 @@
 // Finds an input's undone work in the trace and the stored objects, and then checks the component
 // that has to do it. Work whose component is healthy isn't blocked, however long it takes.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { isActive, isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import type { Node, Pod, Service } from '#api/generated/core-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { parseAddress } from '#wire/address.ts';
 import { parseImageName, registryMachineOf } from '#wire/images/image-name.ts';
-import { leaseModel } from '../closeups/control-plane/lease.ts';
-import { isUsersPod, outageOf } from '../closeups/match/nodes.ts';
-import { elected, type ElectedProgram } from '../closeups/subject.ts';
-import { isInCharge } from '../history/well-known.ts';
-import { refOf, type Ref } from '../view/catalog.ts';
-import { lastingPrograms, type Infrastructure, type Outage } from '../view/infrastructure.ts';
-import { valueAt } from '../view/relations.ts';
-import { ofType, type Snapshot } from '../view/snapshot.ts';
-import { stages, type Blocker, type Obstacle, type Stage } from './blocker.ts';
+import { leaseModel } from '../model/closeups/control-plane/lease.ts';
+import { isUsersPod, outageOf } from '../model/closeups/match/nodes.ts';
+import { elected, type ElectedProgram } from '../model/closeups/subject.ts';
+import { isInCharge } from '../record/well-known.ts';
+import { refOf, type Ref } from '../model/catalog.ts';
+import { lastingPrograms, type Infrastructure, type Outage } from '../model/infrastructure.ts';
+import { ofType, type Snapshot } from '../model/snapshot.ts';
+import { stages, type Blocker, type Obstacle, type Stage } from './effects/blocker.ts';
 import type { Attempt } from './effects/attempts.ts';
 import { effectsOf, endpointChange, machinesNamedBy, type Effect } from './effects/effect.ts';
 import { isRollingOut, reconciledKinds } from './attribution/work.ts';
-import { factsOf } from '../facts/facts.ts';
-import { currentPodsOf } from '../apps/cards.ts';
-import { append } from '#api/meta/collections.ts';
+import { factsOf } from '../model/facts/facts.ts';
+import { currentPodsOf } from '../model/apps/cards.ts';
+import { append } from '#lib/collections.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('outage.rate-limit', {
   limited: '{{machine}} is rate limiting pulls',

@@ -11,19 +11,20 @@ import * as podState from '#api/core/pod-state.ts';
 import { parseStandInAnnotations } from '#api/core/stand-in-annotations.ts';
 import type { Container, Pod, PodSpec, PodTemplateSpec, Service } from '#api/generated/core-v1.ts';
 import type { Endpoint } from '#api/generated/discovery-v1.ts';
-import { decodeBase64 } from '#api/meta/base64.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { decodeBase64 } from '#lib/base64.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { matchesMap, type Labels } from '#api/meta/labels.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import { parseAddress } from '#wire/address.ts';
 import { Infrastructure } from './infrastructure.ts';
 import { parseRef, refOf, type Catalog, type Entry } from './catalog.ts';
 import type { Observed } from './observations.ts';
-import { referencesOf, templateFields, valueAt, type Field } from './relations.ts';
+import { referencesOf, templateFields, type Field } from './relations.ts';
 import type { DaemonSet, Deployment } from '#api/generated/apps-v1.ts';
 import type { Job } from '#api/generated/batch-v1.ts';
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** A Deployment or another owner of pods, or a pod without such an owner. */
 export interface Workload extends Entry {

@@ -9,10 +9,10 @@ import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
 import type { ClusterRole, ClusterRoleBinding, Role, RoleBinding } from '#api/generated/rbac-v1.ts';
 import type { StorageClass, VolumeAttachment } from '#api/generated/storage-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { ascending } from '#api/meta/order.ts';
-import { parseKey } from '../history/reducers/stored-object.ts';
-import type { KeyStore } from '../history/key-store.ts';
-import { append } from '#api/meta/collections.ts';
+import { ascending } from '#lib/order.ts';
+import { parseKey } from '../record/reducers/stored-object.ts';
+import type { KeyStore } from '../record/key-store.ts';
+import { append } from '#lib/collections.ts';
 
 /** `Kind/namespace/name`. The namespace of a cluster-scoped object is empty. */
 export type Ref = string;

@@ -1,7 +1,7 @@
 // Names the setting in which two versions of a spec differ, for a flag or a revision.
-import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
-import { sameJson } from '#api/meta/equality.ts';
-import { shortImage } from '../history/names.ts';
+import { defineTexts, verbatim, type Sentence } from '#text/text.ts';
+import { sameJson } from '#lib/equality.ts';
+import { shortImage } from '../record/names.ts';
 
 const texts = defineTexts('timeline.setting', {
   adds: 'adds {{field}}',

@@ -1,7 +1,7 @@
 // What the cluster's own components have said about themselves: the errors in their logs, and the
 // settings and data that they started with.
 import type { Pod } from '#api/generated/core-v1.ts';
-import { saysNotSimulated } from '#api/limits/not-simulated.ts';
+import { saysNotSimulated } from '#lib/not-simulated.ts';
 import type { BugReport, StderrReport, TraceEvent } from '#kernel/world.ts';
 import type { FoundedReport } from '#programs/control-plane/etcd/events.ts';
 import type { UnmountedPathsReport } from '#programs/node/containerd/events.ts';
@@ -9,9 +9,9 @@ import type { ClusterDnsReport } from '#programs/node/kubelet/events.ts';
 import type { KubeadmEvent } from '#programs/tools/kubeadm/events.ts';
 import type { KubectlAccessReport } from '#programs/tools/kubectl/events.ts';
 import type { ClusterDns } from '#wire/dns/pod-dns.ts';
-import type { TracedEvent } from '../history/describe-event.ts';
+import type { TracedEvent } from '../record/describe-event.ts';
 import { lastingPrograms } from './infrastructure.ts';
-import { Logs, remember, type Timed } from './logs.ts';
+import { Logs, remember, type Timed } from '../record/logs.ts';
 
 export interface LoggedError {
   readonly machine: string;

@@ -1,7 +1,7 @@
 // The machines, programs and connections of a simulated cluster at one moment, and which of them
 // are down. The API doesn't expose this, so a real cluster has an empty Infrastructure.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { ascending } from '#api/meta/order.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { ascending } from '#lib/order.ts';
 import type { FaultRule } from '#kernel/world.ts';
 import { runtimes } from '#wire/node/runtimes.ts';
 import type {
@@ -12,10 +12,10 @@ import type {
   TrafficRecord,
   FaultRecord,
   WaitRecord,
-} from '../history/records.ts';
-import { separates, cutOffBy, sidesOf } from '../history/network-rules.ts';
-import type { LoggedFault } from '../history/fault-log.ts';
-import { listOf, shortMachine } from '../history/names.ts';
+} from '../record/records.ts';
+import { separates, cutOffBy, sidesOf } from '../record/network-rules.ts';
+import type { LoggedFault } from '../record/fault-log.ts';
+import { listOf, shortMachine } from '../record/names.ts';
 import type { Offer } from './offer.ts';
 
 const texts = defineTexts('outage', {

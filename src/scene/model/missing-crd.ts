@@ -2,7 +2,7 @@
 // ServiceMonitor in a cluster without Prometheus. The app beside it usually runs all the same.
 import { kinds } from '#api/registry.ts';
 import type { Catalog } from './catalog.ts';
-import { valueAt } from './relations.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 export const gatewayGroup = 'gateway.networking.k8s.io';
 

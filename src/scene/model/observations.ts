@@ -8,12 +8,12 @@ import type { RouteFailure } from '#client/events.ts';
 import { parseAddress, type Address } from '#wire/address.ts';
 import type { CallFailure } from '#wire/call-failure.ts';
 import type { HttpFrame, HttpRequest } from '#wire/http/http.ts';
-import type { TracedEvent } from '../history/describe-event.ts';
-import { keyOfPlace, type StopPlace } from '../history/stop-places.ts';
+import type { TracedEvent } from '../record/describe-event.ts';
+import { keyOfPlace, type StopPlace } from '../record/stop-places.ts';
 import { lastingPrograms } from './infrastructure.ts';
 import { parseRef, refOf, type Ref } from './catalog.ts';
 import { ComponentLog, noComponentFacts, type ComponentFacts } from './component-log.ts';
-import { Logs, remember, type Timed } from './logs.ts';
+import { Logs, remember, type Timed } from '../record/logs.ts';
 
 export type ProbeKind = 'startup' | 'readiness' | 'liveness';
 export type Connection = Pick<

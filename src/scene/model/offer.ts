@@ -1,6 +1,6 @@
 // What a story or a diagnosis suggests that the user does next.
 import type { Command } from '#actions/command.ts';
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 
 /** A command that the page offers, with the label of its button. */
 export interface Offer {

@@ -1,6 +1,6 @@
 // Tests that a relation appears in the picture, and that a dangling reference is reported.
 import { expect, it } from 'vitest';
-import { Workbench } from '../apps/testing/workbench.ts';
+import { Workbench } from '../draw/apps/testing/workbench.ts';
 
 const bench = new Workbench();
 const missing = () =>

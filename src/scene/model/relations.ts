@@ -2,8 +2,9 @@
 // check for dangling references all use it. CONTRIBUTING.md explains how to add a relation.
 import type { Ingress } from '#api/generated/networking-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
 import { refOf, type Ref } from './catalog.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** A path into an object, as in `['spec', 'ports', 0, 'targetPort']`. */
 export type Field = readonly (string | number)[];
@@ -91,13 +92,6 @@ export interface Reference {
     readonly weight?: number;
   };
 }
-
-/** The value at a field, or undefined if any step of the path is missing. */
-export const valueAt = (object: unknown, field: Field): unknown =>
-  field.reduce<unknown>(
-    (value, step) => (value as Readonly<Record<string, unknown>> | null | undefined)?.[step],
-    object,
-  );
 
 function* expand(value: unknown, [step, ...rest]: Field, field: Field = []): Iterable<Field> {
   if (value === undefined || value === null) return;

@@ -3,9 +3,9 @@
 import type { Entrance } from '#actions/kinds/traffic.ts';
 import type { Service, ServicePort } from '#api/generated/core-v1.ts';
 import type { Ingress, IngressBackend } from '#api/generated/networking-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { fnv32a } from '#api/meta/hash.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { fnv32a } from '#lib/hash.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { createdMs, isLasting, isSystemNamespace, type Application } from './application.ts';
 import { parseRef, refOf, type Entry, type Ref } from './catalog.ts';
@@ -25,6 +25,8 @@ export interface Site {
   /** The app's own Service, and the same as a visitors' target: `web.default`, `api.shop:8080`. */
   readonly service: Ref;
   readonly target: string;
+  /** The workloads that the Service selects. */
+  readonly workloads: readonly Ref[];
   /** How visitors come in. A ClusterIP has no entrance. */
   readonly entrance?: Entrance;
   /** The host of an Ingress or a route isn't in DNS, so the laptop's requests go to this address. */
@@ -128,7 +130,10 @@ function routesOfHttpRoute(
   const [parent] = itemsOf(spec?.parentRefs);
   const gateway: GatewayObject | undefined =
     parent && catalog.find(refTo('Gateway', parent))?.object;
-  const listeners = itemsOf(gateway?.spec?.listeners).filter(
+  // Without its Gateway, the controller's address leads only to other apps.
+  if (gateway === undefined) return [];
+
+  const listeners = itemsOf(gateway.spec?.listeners).filter(
     ({ name }) => name === (parent?.sectionName ?? name),
   );
   const listener = listeners.find(({ protocol }) => protocol === 'HTTP') ?? listeners[0];
@@ -145,7 +150,7 @@ function routesOfHttpRoute(
           service: refTo('Service', backend),
           servicePort: backend.port,
           isSecure: listener?.protocol === 'HTTPS',
-          published: gateway?.status?.addresses?.[0]?.value,
+          published: gateway.status?.addresses?.[0]?.value,
         })),
       ),
   );
@@ -224,6 +229,7 @@ function siteOfRoute(app: Application, route: Route): readonly Site[] {
       address: (isSecure ? 'https://' : '') + withPort(host ?? front.host, front.port, port) + path,
       object: owner.ref,
       service: route.service,
+      workloads: service ? app.selectedBy(service).map(({ ref }) => ref) : [],
       target: withPort(hostOf(parseRef(route.service)), backend?.port ?? 80),
       entrance: {
         through: front.through,
@@ -247,6 +253,7 @@ function siteOfPort(
   const site = {
     object: ref,
     service: ref,
+    workloads: app.selectedBy(service).map((each) => each.ref),
     target: withPort(hostOf(service), port),
     isReady: app.endpointsOf(service).length > 0,
     sinceMs: createdMs(service) - app.infrastructure.epochMs,

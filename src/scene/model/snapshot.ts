@@ -2,21 +2,21 @@
 // moments too.
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { Application } from './application.ts';
 import type { ContainerHistory } from './observations.ts';
-import type { TracedEvent } from '../history/describe-event.ts';
-import type { KeyStore } from '../history/key-store.ts';
-import type { ProcessRecord, SceneRecord } from '../history/records.ts';
-import type { EventLog, EventOf, Topic } from './event-log.ts';
-import type { EtcdRun, FileLog, StoredFile } from './file-log.ts';
-import type { FollowedRequest, RequestLog } from './request-log.ts';
-import { isActiveAt, type FaultLog, type LoggedFault } from '../history/fault-log.ts';
-import type { Visits } from './visits.ts';
+import type { TracedEvent } from '../record/describe-event.ts';
+import type { KeyStore } from '../record/key-store.ts';
+import type { ProcessRecord, SceneRecord } from '../record/records.ts';
+import type { EventLog, EventOf, Topic } from '../record/event-log.ts';
+import type { EtcdRun, FileLog, StoredFile } from '../record/file-log.ts';
+import type { FollowedRequest, RequestLog } from '../record/request-log.ts';
+import { isActiveAt, type FaultLog, type LoggedFault } from '../record/fault-log.ts';
+import type { Visits } from '../record/visits.ts';
 import type { Command } from '#actions/command.ts';
-import { sameData } from '../history/diff.ts';
+import { sameData } from '../record/diff.ts';
 import { rankRecords, type Ranking } from './subject.ts';
 import type { Infrastructure } from './infrastructure.ts';
 

@@ -1,12 +1,12 @@
 // What the user cares about. Sentences, captions, countdowns, forecasts and drafts all choose their
 // subject by this ranking, and nothing else decides what the demo shop (`api/add-ons/shop.ts`) is.
-import { joinSentences } from '#actions/formats.ts';
-import { defineText, type Sentence } from '#actions/text.ts';
+import { joinSentences } from '#text/formats.ts';
+import { defineText, type Sentence } from '#text/text.ts';
 import { matchesMap } from '#api/meta/labels.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
 import { serviceOfTarget } from '#wire/address.ts';
-import { shortList } from '../history/names.ts';
-import type { ObjectRecord, PodRecord, SceneRecord, TrafficRecord } from '../history/records.ts';
+import { shortList } from '../record/names.ts';
+import type { ObjectRecord, PodRecord, SceneRecord, TrafficRecord } from '../record/records.ts';
 import { isOwn, isSystemNamespace, type Application } from './application.ts';
 
 /** Where the demo is installed. A namespace of this name isn't always the demo: ask `isDemo`. */

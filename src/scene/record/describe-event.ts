@@ -1,7 +1,7 @@
 // Describes one trace event as a sentence, for the chain in the Why tab. Minor events have none, and
 // neither have the stages of a request: `why.ts` tells its write instead.
 import { trafficTexts } from '#actions/kinds/traffic.ts';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { KernelEvent, TraceEvent } from '#kernel/world.ts';
 import type { ClientEvent } from '#client/events.ts';
 import type { CalicoEvent } from '#programs/addons/calico/events.ts';

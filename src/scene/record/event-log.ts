@@ -3,7 +3,7 @@ import { parseAddress } from '#wire/address.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import { raftMessagesOf } from '#wire/etcd/raft-peer.ts';
-import type { TracedEvent } from '../history/describe-event.ts';
+import type { TracedEvent } from './describe-event.ts';
 
 /** A trace event whose data has one of these types. */
 export type EventOf<Type extends TracedEvent['type']> = Omit<TraceEvent, 'data'> & {

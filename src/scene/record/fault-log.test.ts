@@ -1,7 +1,7 @@
 // Tests that the record of faults agrees with the machines, however they were broken and repaired.
 import { expect, it } from 'vitest';
-import { Workbench } from '../apps/testing/workbench.ts';
-import { parseAction } from '../story/testing/play.ts';
+import { Workbench } from '../draw/apps/testing/workbench.ts';
+import { parseAction } from '../tell/story/testing/play.ts';
 import type { FaultLog } from './fault-log.ts';
 import { faultsIn } from './testing/literal-faults.ts';
 

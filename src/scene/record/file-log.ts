@@ -1,6 +1,6 @@
 // The history of the files that close-ups draw: images, charts, and etcd's snapshots and directories.
 import type { TraceEvent } from '#kernel/world.ts';
-import type { TracedEvent } from '../history/describe-event.ts';
+import type { TracedEvent } from './describe-event.ts';
 
 /** One version of a file. */
 export interface StoredFile {

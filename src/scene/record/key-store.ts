@@ -1,6 +1,6 @@
 // etcd's contents at every revision, built from the members' trace events. Used by the key explorer
 // and to look up full objects.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { EventId } from '#kernel/host.ts';
 
 export interface KeyVersion {

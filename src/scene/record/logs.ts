@@ -1,5 +1,5 @@
 // Bounded lists of timed values, from which any recent moment can be read.
-import { partitionPoint } from '#api/meta/collections.ts';
+import { partitionPoint } from '#lib/collections.ts';
 
 export type Timed<T> = T & { readonly atMs: number };
 

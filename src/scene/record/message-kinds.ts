@@ -1,6 +1,6 @@
 // What each kind of message is for. A dot, a connection and the sequence diagram all take their
 // words from here. `name` is what the message is about, such as `Deployment web`.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 
 /** The few words on a message's arrow. */
 export const messageLabels = defineTexts('message.label', {

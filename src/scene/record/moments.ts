@@ -1,6 +1,6 @@
 // Finds the moments that Skip ahead stops at, and the user's inputs.
 import type { Action } from '#actions/actions.ts';
-import { defineTexts, withDetails } from '#actions/text.ts';
+import { defineTexts, withDetails } from '#text/text.ts';
 import { isReady } from '#api/core/pod-state.ts';
 import { podStatusText } from '#api/core/pod-row.ts';
 import type { Deployment } from '#api/generated/apps-v1.ts';

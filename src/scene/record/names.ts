@@ -1,5 +1,5 @@
 // Short display names: `web-q81z` for `web-766486c5b6-q81z`, `w2` for `w2-k8s`.
-import { shortMachine } from '#actions/short-machine.ts';
+import { shortMachine } from '#text/short-machine.ts';
 
 /** The characters that Kubernetes uses for random name suffixes. */
 const random = '[bcdfghjklmnpqrstvwxz2456789]';

@@ -5,7 +5,7 @@
 //
 // Invariants: buckets are sorted and never overlap. Merging blurs times, but changes no total.
 import type { EventId } from '#kernel/host.ts';
-import { partitionPoint } from '#api/meta/collections.ts';
+import { partitionPoint } from '#lib/collections.ts';
 import { addUp, unknownPlace, type Stopped } from './stop-places.ts';
 
 /** Virtual milliseconds. `toMs` is excluded. */

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '#kernel/world.ts';
 import { RequestLog } from './request-log.ts';
-import { createRequest } from '../closeups/testing/literal-history.ts';
+import { createRequest } from '../model/closeups/testing/literal-history.ts';
 
 type Row = readonly [isKept: boolean, type: string, data?: object, event?: Partial<TraceEvent>];
 const key = '/registry/deployments/shop/web';

@@ -3,9 +3,9 @@
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { CredentialReport } from '#programs/control-plane/kube-apiserver/events.ts';
-import { objectOfKey, type TracedEvent } from '../history/describe-event.ts';
+import { objectOfKey, type TracedEvent } from './describe-event.ts';
 import type { Request } from './request.ts';
-import type { TraceStore } from '../history/trace-store.ts';
+import type { TraceStore } from './trace-store.ts';
 
 export interface FollowedRequest {
   readonly request: Request;

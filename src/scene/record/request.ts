@@ -3,11 +3,11 @@ import type { EventId } from '#kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { ApiserverEvent } from '#programs/control-plane/kube-apiserver/events.ts';
 import { isCliAgent, type HttpFrame, type HttpRequest } from '#wire/http/http.ts';
-import type { Stored } from '../history/reducers/stored-object.ts';
-import { kindOf } from '../history/describe-event.ts';
-import type { SceneRecord } from '../history/records.ts';
-import type { SceneStore } from '../history/scene-store.ts';
-import type { TraceStore } from '../history/trace-store.ts';
+import type { Stored } from './reducers/stored-object.ts';
+import { kindOf } from './describe-event.ts';
+import type { SceneRecord } from './records.ts';
+import type { SceneStore } from './scene-store.ts';
+import type { TraceStore } from './trace-store.ts';
 
 export type Received = ApiserverEvent & { readonly type: 'apiserver.received' };
 

@@ -4,7 +4,7 @@ import type { EventId } from '#kernel/host.ts';
 import { assert } from '#kernel/assert.ts';
 import { sameData, squash, toDiff, type Change, type Changes } from './diff.ts';
 import type { SceneDiff, SceneRecord } from './records.ts';
-import { partitionPoint } from '#api/meta/collections.ts';
+import { partitionPoint } from '#lib/collections.ts';
 
 interface Entry {
   /** The time of its last change. Every moment from this time on includes the whole entry. */

@@ -1,6 +1,6 @@
 // The Services that have had visitors, each with its own counts. Two are never added together.
-import { RequestCounts } from '../history/request-counts.ts';
-import { record, type Series } from '../history/series.ts';
+import { RequestCounts } from './request-counts.ts';
+import { record, type Series } from './series.ts';
 
 export interface Visited {
   /** '' if the target is an address that belongs to no Service. `name` is then that address. */

@@ -1,8 +1,9 @@
 // The permissions of a service account, a binding or a role.
 import type { PolicyRule, RoleBinding } from '#api/generated/rbac-v1.ts';
-import type { Catalog, Entry } from '../view/catalog.ts';
-import { referencesOf, valueAt } from '../view/relations.ts';
-import type { Card } from './graph.ts';
+import type { Catalog, Entry } from '../../model/catalog.ts';
+import { referencesOf } from '../../model/relations.ts';
+import type { Card } from '../../model/apps/graph.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** The rules of one role, and the binding that grants them. */
 export interface Grant {

@@ -1,6 +1,6 @@
 // Which connections the Apps picture draws, and which as dropped, on literals.
 import { expect, it } from 'vitest';
-import { withWeb } from '../diagnosis/testing/literal-cluster.ts';
+import { withWeb } from '../../judge/diagnosis/testing/literal-cluster.ts';
 import { deriveGraph } from './derive-graph.ts';
 
 const allowing = (app: string) => ({

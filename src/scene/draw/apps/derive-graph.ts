@@ -1,20 +1,20 @@
 // Derives the application's picture from stored objects and observations: the nodes and connections
 // in each namespace.
 import { parseAddress } from '#wire/address.ts';
-import { shortAddress } from '../history/names.ts';
+import { shortAddress } from '../../record/names.ts';
 import type { PersistentVolumeClaim, Service } from '#api/generated/core-v1.ts';
 import type { Ingress } from '#api/generated/networking-v1.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { milliValue } from '#api/meta/quantity.ts';
 import {
   isRouter,
   isSystemNamespace,
   type Application,
   type Workload,
-} from '../view/application.ts';
+} from '../../model/application.ts';
 import { mayRead } from './access.ts';
-import { cardOf, describeClaim, drawn, isBuiltIn } from './cards.ts';
-import { parseRef, refOf, type Entry, type Ref } from '../view/catalog.ts';
+import { cardOf, describeClaim, drawn, isBuiltIn } from '../../model/apps/cards.ts';
+import { parseRef, refOf, type Entry, type Ref } from '../../model/catalog.ts';
 import {
   wireId,
   type AppGraph,
@@ -24,13 +24,14 @@ import {
   type Pill,
   type Space,
   type Wire,
-} from './graph.ts';
-import { currentDrops, findBlockedService } from '../causes/policy-check.ts';
-import { rankApplication } from '../view/subject.ts';
-import { disksOf } from './disks.ts';
-import { findNearMiss } from './near-miss.ts';
-import type { Rate } from '../view/observations.ts';
-import { referencesOf, valueAt, type Reference } from '../view/relations.ts';
+} from '../../model/apps/graph.ts';
+import { currentDrops, findBlockedService } from '../../model/causes/policy-check.ts';
+import { rankApplication } from '../../model/subject.ts';
+import { disksOf } from '../../model/apps/disks.ts';
+import { findNearMiss } from '../../model/apps/near-miss.ts';
+import type { Rate } from '../../model/observations.ts';
+import { referencesOf, type Reference } from '../../model/relations.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const routeKinds = new Set(['Ingress', 'Gateway', 'HTTPRoute', 'GRPCRoute']);
 /** Objects of these kinds are drawn at the bottom of their namespace if no card shows them. */

@@ -6,9 +6,10 @@ import {
   toValue,
   YamlError,
   type YamlNode,
-} from '#api/yaml/parse-yaml.ts';
+} from '#lang/yaml/parse-yaml.ts';
 import { contains } from './plan.ts';
-import { valueAt, type Field } from '../view/relations.ts';
+import { type Field } from '../../model/relations.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** An object in a manifest, with its position in the text. */
 export interface WrittenObject {
@@ -57,7 +58,8 @@ function objectsOf(node: YamlNode): readonly WrittenObject[] {
 /** The objects of a file, in order. Invalid YAML has none. */
 export function objectsIn(text: string): readonly WrittenObject[] {
   try {
-    return parseYamlNodes(text).flatMap(objectsOf);
+    // kubectl ends the last line, which is part of a block scalar's value.
+    return parseYamlNodes(text.endsWith('\n') ? text : `${text}\n`).flatMap(objectsOf);
   } catch (error) {
     if (error instanceof YamlError) return [];
     throw error;

@@ -2,12 +2,13 @@
 // Nothing is sent to the cluster.
 import type { ApiObject } from '#api/meta/object.ts';
 import { canonicalQuantity, quantityProblem } from '#api/meta/quantity.ts';
-import { Application } from '../view/application.ts';
-import { imagesOf } from './cards.ts';
-import { Catalog, type Ref } from '../view/catalog.ts';
+import { Application } from '../../model/application.ts';
+import { imagesOf } from '../../model/apps/cards.ts';
+import { Catalog, type Ref } from '../../model/catalog.ts';
 import { deriveGraph } from './derive-graph.ts';
-import type { AppGraph, Card, Drawn, Planned, PodSet } from './graph.ts';
-import { valueAt } from '../view/relations.ts';
+import type { AppGraph, Card, Drawn, Planned, PodSet } from '../../model/apps/graph.ts';
+import { isInjected } from '../../model/injected.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /**
  * Whether `whole` has every value that `part` sets. This is looser than equality, because the
@@ -46,11 +47,6 @@ function omits(next: unknown, last: unknown): boolean {
   return Object.entries(last).some(([key, item]) => omits(valueAt(next, [key]), item));
 }
 
-/** Admission appends these to a pod's lists: the token's volume and mount, and two tolerations. */
-export const isInjected = (item: unknown): boolean =>
-  String(valueAt(item, ['name'])).startsWith('kube-api-access-') ||
-  (valueAt(item, ['tolerationSeconds']) === 300 &&
-    String(valueAt(item, ['key'])).startsWith('node.kubernetes.io/'));
 const withoutInjected = (pod: unknown): unknown =>
   JSON.parse(JSON.stringify(pod ?? null), (_key, value: unknown) =>
     Array.isArray(value) ? value.filter((item) => !isInjected(item)) : value,

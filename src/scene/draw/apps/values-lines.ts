@@ -1,6 +1,6 @@
 // Finds the key in a chart's values.yaml that probably sets a field of one of its objects.
-import { keyText, parseYamlNodes, YamlError, type YamlNode } from '#api/yaml/parse-yaml.ts';
-import type { Field } from '../view/relations.ts';
+import { keyText, parseYamlNodes, YamlError, type YamlNode } from '#lang/yaml/parse-yaml.ts';
+import type { Field } from '../../model/relations.ts';
 
 interface Key {
   readonly path: readonly string[];

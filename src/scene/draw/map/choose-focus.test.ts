@@ -1,8 +1,8 @@
 // Which row and layer the map opens for an input or a problem, on literals.
 import { expect, it } from 'vitest';
-import type { Problem } from '../diagnosis/problem.ts';
-import { crashing, LiteralCluster } from '../diagnosis/testing/literal-cluster.ts';
-import type { Effect } from '../story/effects/effect.ts';
+import type { Problem } from '../../judge/diagnosis/problem.ts';
+import { crashing, LiteralCluster } from '../../judge/diagnosis/testing/literal-cluster.ts';
+import type { Effect } from '../../judge/effects/effect.ts';
 import { focusOfInput, focusOfProblem } from './choose-focus.ts';
 import { controlPlaneId, rowId } from './focus.ts';
 

@@ -1,15 +1,15 @@
 // Chooses the focus for an input, from what it wrote, and for a problem, from what it points at.
 import type { ApiObject } from '#api/meta/object.ts';
 import { appliesTo } from '#api/networking/policy-rules.ts';
-import { autoscalersOf, healthOf, usesOf } from '../apps/cards.ts';
-import type { Problem } from '../diagnosis/problem.ts';
-import { sameData } from '../history/diff.ts';
-import { sidesOf } from '../history/network-rules.ts';
-import { createsWorkload, effectsOf, type Effect } from '../story/effects/effect.ts';
-import type { ElementId } from '../story/story.ts';
-import type { Application, Workload } from '../view/application.ts';
-import { parseRef, type Entry, type Ref } from '../view/catalog.ts';
-import { referencesOf } from '../view/relations.ts';
+import { autoscalersOf, healthOf, usesOf } from '../../model/apps/cards.ts';
+import type { Problem } from '../../judge/diagnosis/problem.ts';
+import { sameData } from '../../record/diff.ts';
+import { sidesOf } from '../../record/network-rules.ts';
+import { createsWorkload, effectsOf, type Effect } from '../../judge/effects/effect.ts';
+import type { ElementId } from '../../tell/story/story.ts';
+import type { Application, Workload } from '../../model/application.ts';
+import { parseRef, type Entry, type Ref } from '../../model/catalog.ts';
+import { referencesOf } from '../../model/relations.ts';
 import { rowIdOf } from './details.ts';
 import { controlPlaneId, rowId, type Focus, type LayerName } from './focus.ts';
 import type { Layer } from './layer.ts';

@@ -6,8 +6,8 @@ import {
   LiteralCluster,
   waiting,
   type WorkloadParts,
-} from '../diagnosis/testing/literal-cluster.ts';
-import { say } from '../story/testing/words.ts';
+} from '../../judge/diagnosis/testing/literal-cluster.ts';
+import { say } from '../../tell/story/testing/words.ts';
 import { describeMap } from './details.ts';
 import { rowId, type LayerName } from './focus.ts';
 import type { Fact } from './layer.ts';

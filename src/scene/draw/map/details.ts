@@ -1,10 +1,10 @@
 // What the map shows beyond the scene's records: the facts of its layer, and of its open rows.
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import type { ElementId } from '../story/story.ts';
-import { isAlive, isOwn, isReady } from '../view/application.ts';
-import type { Application, Workload } from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
+import type { ElementId } from '../../tell/story/story.ts';
+import { isAlive, isOwn, isReady } from '../../model/application.ts';
+import type { Application, Workload } from '../../model/application.ts';
+import type { Entry } from '../../model/catalog.ts';
 import { namespaceId, rowId, type Focus, type LayerName } from './focus.ts';
 import { quote, type Fact, type Layer, type LayerView, type NodeLine } from './layer.ts';
 import * as layers from './layers.ts';

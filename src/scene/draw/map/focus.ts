@@ -1,8 +1,8 @@
 // The map's focus: one value that says what is open. The layout gives that its space.
-import { objectElementId, type ElementId } from '../story/story.ts';
-import { refOf } from '../view/catalog.ts';
+import { objectElementId, type ElementId } from '../../tell/story/story.ts';
+import { refOf } from '../../model/catalog.ts';
 import type * as layers from './layers.ts';
-import type { ObjectRecord, PodRecord } from '../history/records.ts';
+import type { ObjectRecord, PodRecord } from '../../record/records.ts';
 
 export type LayerName = keyof typeof layers;
 

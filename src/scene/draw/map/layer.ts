@@ -1,9 +1,9 @@
 // What a layer of the map is. It says what the nodes' headers, the rows and the pods' cards show,
 // and knows nothing about where they are drawn. CONTRIBUTING.md explains how to add one.
-import { verbatim, type Sentence } from '#actions/text.ts';
+import { verbatim, type Sentence } from '#text/text.ts';
 import type { Node, Pod, Service } from '#api/generated/core-v1.ts';
-import type { Application, Workload } from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
+import type { Application, Workload } from '../../model/application.ts';
+import type { Entry } from '../../model/catalog.ts';
 
 /** One part of a bar. `share` is a fraction of the bar's length. */
 export interface Segment {

@@ -1,13 +1,13 @@
 // What an open row says about its kind of workload, in every layer: Jobs and their attempts, a
 // CronJob's next run, a disruption budget, and the figure that an autoscaler goes by.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { HorizontalPodAutoscaler } from '#api/generated/autoscaling-v2.ts';
 import type { CronJob, Job } from '#api/generated/batch-v1.ts';
 import { findCondition, isConditionTrue } from '#api/meta/conditions.ts';
-import { formatTime } from '#api/meta/time.ts';
-import { autoscalersOf, budgetsOf, nextRunOf, jobsOf } from '../apps/cards.ts';
-import { createdMs, type Application, type Workload } from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
+import { formatTime } from '#lib/time.ts';
+import { autoscalersOf, budgetsOf, nextRunOf, jobsOf } from '../../model/apps/cards.ts';
+import { createdMs, type Application, type Workload } from '../../model/application.ts';
+import type { Entry } from '../../model/catalog.ts';
 import { quote, type Fact } from './layer.ts';
 import { nextImagesOf, type NextImages } from './next-images.ts';
 import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';

@@ -1,6 +1,6 @@
 // Compares every fact of the map's layers and open rows with what kubectl or the node says.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { formatText } from '#actions/formats.ts';
+import { formatText } from '#text/formats.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { Workbench } from '../apps/testing/workbench.ts';
 import type { MapDetails } from './details.ts';

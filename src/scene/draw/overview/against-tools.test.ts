@@ -1,12 +1,12 @@
 // Compares the overviews with what the tools print in the same run.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { formatText } from '#actions/formats.ts';
+import { formatText } from '#text/formats.ts';
 import { DotSampler } from '#session/playback/dot-sampler.ts';
 import { newRun, shopRun } from '#session/run/opening.ts';
 import { answer } from '#session/queries/queries.ts';
 import { Workbench } from '../apps/testing/workbench.ts';
-import { subjectOf } from '../closeups/subject-of.ts';
-import { shortPod } from '../history/names.ts';
+import { subjectOf } from '../../model/closeups/subject-of.ts';
+import { shortPod } from '../../record/names.ts';
 import type { Block, BlockOf, Overview, SelectedCall, Words } from './model.ts';
 
 let bench: Workbench;

@@ -1,13 +1,13 @@
 // The overviews of the API server, and of kubectl as its client.
-import { defineTexts } from '#actions/text.ts';
-import { groupBy } from '#api/meta/collections.ts';
+import { defineTexts } from '#text/text.ts';
+import { groupBy } from '#lib/collections.ts';
 import type { OpenWatch } from '#programs/control-plane/kube-apiserver/events.ts';
-import { displayNameOf } from '../history/describe-event.ts';
-import { shortAddress, shortMachine, spokenName } from '../history/names.ts';
-import type { MachineRecord, ProcessRecord } from '../history/records.ts';
-import { messageLabels } from '../view/message-kinds.ts';
-import type { FollowedRequest } from '../view/request-log.ts';
-import { ofType, type Snapshot } from '../view/snapshot.ts';
+import { displayNameOf } from '../../record/describe-event.ts';
+import { shortAddress, shortMachine, spokenName } from '../../record/names.ts';
+import type { MachineRecord, ProcessRecord } from '../../record/records.ts';
+import { messageLabels } from '../../record/message-kinds.ts';
+import type { FollowedRequest } from '../../record/request-log.ts';
+import { ofType, type Snapshot } from '../../model/snapshot.ts';
 import type { Block, Overview, Sources, Spoke, Words } from './model.ts';
 import { limitSpokes, note } from './blocks.ts';
 import { noteOnApp } from './examples.ts';

@@ -1,8 +1,8 @@
 // The labels and looks of the boxes for pods, processes and images.
-import { podVerdict, type PodVerdict } from '../facts/verdicts.ts';
-import { shortImage, shortPod } from '../history/names.ts';
-import type { PodRecord, ProcessRecord } from '../history/records.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import { podVerdict, type PodVerdict } from '../../model/facts/verdicts.ts';
+import { shortImage, shortPod } from '../../record/names.ts';
+import type { PodRecord, ProcessRecord } from '../../record/records.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
 import type { Box } from './model.ts';
 
 const podLooks: Record<PodVerdict, Box['look']> = {

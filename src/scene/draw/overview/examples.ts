@@ -1,9 +1,9 @@
 // Chooses which objects an overview shows as examples. The user's come before the cluster's own.
-import type { Sentence } from '#actions/text.ts';
-import type { PodRecord } from '../history/records.ts';
-import { isSystemNamespace } from '../view/application.ts';
-import type { Snapshot } from '../view/snapshot.ts';
-import { isBuiltIn } from '../view/subject.ts';
+import type { Sentence } from '#text/text.ts';
+import type { PodRecord } from '../../record/records.ts';
+import { isSystemNamespace } from '../../model/application.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
+import { isBuiltIn } from '../../model/subject.ts';
 import { note } from './blocks.ts';
 import type { Block } from './model.ts';
 

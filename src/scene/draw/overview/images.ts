@@ -1,11 +1,11 @@
 // The overviews of a container runtime and of a registry.
-import { defineTexts } from '#actions/text.ts';
-import { groupBy } from '#api/meta/collections.ts';
-import { first } from '#api/meta/order.ts';
+import { defineTexts } from '#text/text.ts';
+import { groupBy } from '#lib/collections.ts';
+import { first } from '#lib/order.ts';
 import type { RuntimeView } from '#programs/node/containerd/events.ts';
 import { parseImageName } from '#wire/images/image-name.ts';
-import { shortMachine, shortPod } from '../history/names.ts';
-import type { MachineRecord, PodRecord, ProcessRecord } from '../history/records.ts';
+import { shortMachine, shortPod } from '../../record/names.ts';
+import type { MachineRecord, PodRecord, ProcessRecord } from '../../record/records.ts';
 import type { Block, Box, Fan, Overview, Sources } from './model.ts';
 import { chips, note, noteMore } from './blocks.ts';
 import { imageLabel } from './boxes.ts';

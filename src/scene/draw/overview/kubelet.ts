@@ -1,13 +1,13 @@
 // The overview of a kubelet: the pods that it was assigned against what runs, and its heartbeat.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Lease } from '#api/generated/coordination-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { first } from '#api/meta/order.ts';
-import { factsOf } from '../facts/facts.ts';
-import { podVerdict } from '../facts/verdicts.ts';
-import { shortPod } from '../history/names.ts';
-import type { PodRecord, ProcessRecord } from '../history/records.ts';
-import { ofType, type Snapshot } from '../view/snapshot.ts';
+import { first } from '#lib/order.ts';
+import { factsOf } from '../../model/facts/facts.ts';
+import { podVerdict } from '../../model/facts/verdicts.ts';
+import { shortPod } from '../../record/names.ts';
+import type { PodRecord, ProcessRecord } from '../../record/records.ts';
+import { ofType, type Snapshot } from '../../model/snapshot.ts';
 import type { Block, Fan, Overview, Sources, Spoke } from './model.ts';
 import { fanTable, note, noteMore } from './blocks.ts';
 import { imageLabel, podBox } from './boxes.ts';

@@ -1,11 +1,11 @@
 // The overviews of the active scheduler and controller manager. A standby shows the Lease instead.
-import { defineTexts } from '#actions/text.ts';
-import { first } from '#api/meta/order.ts';
-import { choiceModel, type ChoiceModel } from '../closeups/control-plane/choice.ts';
-import { computeGaps, type Gap } from '../history/gaps.ts';
-import { shortMachine } from '../history/names.ts';
-import type { PodRecord } from '../history/records.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import { defineTexts } from '#text/text.ts';
+import { first } from '#lib/order.ts';
+import { choiceModel, type ChoiceModel } from '../../model/closeups/control-plane/choice.ts';
+import { computeGaps, type Gap } from '../../record/gaps.ts';
+import { shortMachine } from '../../record/names.ts';
+import type { PodRecord } from '../../record/records.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
 import type { Block, Fan, Overview, Sources, Spoke } from './model.ts';
 import { chips, fanTable } from './blocks.ts';
 import { podBox } from './boxes.ts';

@@ -1,11 +1,11 @@
 // The overview of a node, with its pods' requests against its capacity, and of any other machine.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
-import { groupBy } from '#api/meta/collections.ts';
-import type { MachineRecord, NodeRecord, PodRecord } from '../history/records.ts';
-import { requestsOf, type Requests } from '../history/reducers/pods.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import { groupBy } from '#lib/collections.ts';
+import type { MachineRecord, NodeRecord, PodRecord } from '../../record/records.ts';
+import { requestsOf, type Requests } from '../../record/reducers/pods.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
 import type { Block, Box, Overview, Sources } from './model.ts';
 import { chips } from './blocks.ts';
 import { podBox, stoppedLook } from './boxes.ts';

@@ -1,15 +1,15 @@
 // The overviews of a dot and of a connection: who tells whom what, and why.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { groupBy } from '#api/meta/collections.ts';
-import { first } from '#api/meta/order.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { groupBy } from '#lib/collections.ts';
+import { first } from '#lib/order.ts';
 import type { MessageEvent, Place, TraceEvent } from '#kernel/world.ts';
-import { cutsRaft } from '../history/network-rules.ts';
-import { shortMachine, shortPod } from '../history/names.ts';
-import type { WireRecord } from '../history/records.ts';
-import type { TraceStore } from '../history/trace-store.ts';
-import { containerOfProcess } from '../history/well-known.ts';
-import { messageLabels, messagePurposes, messageStakes } from '../view/message-kinds.ts';
-import { ofType } from '../view/snapshot.ts';
+import { cutsRaft } from '../../record/network-rules.ts';
+import { shortMachine, shortPod } from '../../record/names.ts';
+import type { WireRecord } from '../../record/records.ts';
+import type { TraceStore } from '../../record/trace-store.ts';
+import { containerOfProcess } from '../../record/well-known.ts';
+import { messageLabels, messagePurposes, messageStakes } from '../../record/message-kinds.ts';
+import { ofType } from '../../model/snapshot.ts';
 import { lastRequest, requestLabel } from './api-server.ts';
 import type { Block, BlockOf, Box, Fact, Overview, SelectedCall, Sources } from './model.ts';
 import { noteMore } from './blocks.ts';

@@ -1,11 +1,11 @@
 // What Details shows about a selection: a few facts, and a picture of it doing its job. A picture is
 // a list of blocks, so that every selection is drawn with the same few shapes.
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { EventId } from '#kernel/host.ts';
-import type { Call } from '../causes/call.ts';
-import type { Subject } from '../closeups/close-up.ts';
-import type { TraceStore } from '../history/trace-store.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import type { Call } from '../../model/causes/call.ts';
+import type { Subject } from '../../model/closeups/close-up.ts';
+import type { TraceStore } from '../../record/trace-store.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
 
 /** A plain string is a name or a value from the cluster, which isn't translated. */
 export type Words = Sentence | string;

@@ -1,12 +1,12 @@
 // The overviews of a load balancer, CoreDNS and the network plugin.
 import { isTerminalPhase } from '#api/core/pod-state.ts';
-import { defineTexts } from '#actions/text.ts';
-import { groupBy } from '#api/meta/collections.ts';
-import { first } from '#api/meta/order.ts';
+import { defineTexts } from '#text/text.ts';
+import { groupBy } from '#lib/collections.ts';
+import { first } from '#lib/order.ts';
 import type { ServiceName } from '#programs/addons/coredns/events.ts';
-import { shortAddress, shortMachine } from '../history/names.ts';
-import type { MachineRecord, ProcessRecord } from '../history/records.ts';
-import { cloudBalancer } from '../history/well-known.ts';
+import { shortAddress, shortMachine } from '../../record/names.ts';
+import type { MachineRecord, ProcessRecord } from '../../record/records.ts';
+import { cloudBalancer } from '../../record/well-known.ts';
 import type { Fan, Overview, Sources, Spoke } from './model.ts';
 import { fanTable, limitSpokes, note } from './blocks.ts';
 import { podBox } from './boxes.ts';

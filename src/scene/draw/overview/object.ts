@@ -1,24 +1,25 @@
 // The overview of an API object: a workload's revisions and pods, or another kind's relations.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { PodSpec } from '#api/generated/core-v1.ts';
 import { findKind } from '#api/registry.ts';
-import { first } from '#api/meta/order.ts';
-import { closeUpOf } from '../closeups/close-up.ts';
-import { subjectOf } from '../closeups/subject-of.ts';
-import { podVerdict } from '../facts/verdicts.ts';
-import type { PodRecord } from '../history/records.ts';
-import { shortMachine, spokenName } from '../history/names.ts';
-import type { ObjectRecord } from '../history/records.ts';
-import type { Application } from '../view/application.ts';
-import { parseRef, refOf, type Entry, type Ref } from '../view/catalog.ts';
-import { referencesOf, templateFields, valueAt } from '../view/relations.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import { first } from '#lib/order.ts';
+import { closeUpOf } from '../../model/closeups/close-up.ts';
+import { subjectOf } from '../../model/closeups/subject-of.ts';
+import { podVerdict } from '../../model/facts/verdicts.ts';
+import type { PodRecord } from '../../record/records.ts';
+import { shortMachine, spokenName } from '../../record/names.ts';
+import type { ObjectRecord } from '../../record/records.ts';
+import type { Application } from '../../model/application.ts';
+import { parseRef, refOf, type Entry, type Ref } from '../../model/catalog.ts';
+import { referencesOf, templateFields } from '../../model/relations.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
 import type { Box, Diagram, Fact, Fan, Overview, Sources, Spoke, Words } from './model.ts';
 import { requestsText } from './pod.ts';
 import { chips, fanTable, limitSpokes } from './blocks.ts';
 import { imageLabel, podBox } from './boxes.ts';
 import { common } from './texts.ts';
-import { revisionOf } from '../apps/cards.ts';
+import { revisionOf } from '../../model/apps/cards.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('overview.object', {
   image: 'Image',

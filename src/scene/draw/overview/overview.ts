@@ -1,7 +1,7 @@
 // Chooses the overview for whatever the user has selected.
-import { subjectOf } from '../closeups/subject-of.ts';
-import type { MachineRecord, ProcessRecord } from '../history/records.ts';
-import { containerOfProcess, endsOfWire, isInCharge, jobOf } from '../history/well-known.ts';
+import { subjectOf } from '../../model/closeups/subject-of.ts';
+import type { MachineRecord, ProcessRecord } from '../../record/records.ts';
+import { containerOfProcess, endsOfWire, isInCharge, jobOf } from '../../record/well-known.ts';
 import { apiServerOverview, kubectlOverview } from './api-server.ts';
 import { registryOverview, runtimeOverview } from './images.ts';
 import { kubeletOverview } from './kubelet.ts';

@@ -1,15 +1,15 @@
 // The overview of a pod: its containers, probes, volumes and Services, under its chain of owners.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Container, Pod } from '#api/generated/core-v1.ts';
-import { lookInside, type ContainerInterior } from '../apps/pod-interior.ts';
-import { subjectOf } from '../closeups/subject-of.ts';
-import { selects } from '../diagnosis/impact.ts';
-import { factsOf } from '../facts/facts.ts';
-import { shortMachine } from '../history/names.ts';
-import type { ObjectRecord, PodRecord } from '../history/records.ts';
-import { refOf, type Ref } from '../view/catalog.ts';
-import type { ContainerFacts } from '../view/observations.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import { lookInside, type ContainerInterior } from '../../model/apps/pod-interior.ts';
+import { subjectOf } from '../../model/closeups/subject-of.ts';
+import { selects } from '../../judge/diagnosis/impact.ts';
+import { factsOf } from '../../model/facts/facts.ts';
+import { shortMachine } from '../../record/names.ts';
+import type { ObjectRecord, PodRecord } from '../../record/records.ts';
+import { refOf, type Ref } from '../../model/catalog.ts';
+import type { ContainerFacts } from '../../model/observations.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
 import { cpuText, memoryText } from './machine.ts';
 import type { Box, ContainerCard, Diagram, Overview, Sources, Spoke, Words } from './model.ts';
 import { dnsOverview } from './network.ts';

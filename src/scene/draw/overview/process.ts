@@ -1,10 +1,10 @@
 // The overview of a process that has no picture of its own, or that isn't running.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { first } from '#api/meta/order.ts';
-import { shortMachine } from '../history/names.ts';
-import type { ProcessRecord } from '../history/records.ts';
-import { containerOfProcess } from '../history/well-known.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { first } from '#lib/order.ts';
+import { shortMachine } from '../../record/names.ts';
+import type { ProcessRecord } from '../../record/records.ts';
+import { containerOfProcess } from '../../record/well-known.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
 import type { Box, Overview, Sources, Spoke, Words } from './model.ts';
 import { chips, fanTable, limitSpokes } from './blocks.ts';
 import { stoppedLook } from './boxes.ts';

@@ -1,15 +1,15 @@
 // The overview of a kube-proxy: its own rules, and where they differ from the Services' endpoints.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Service } from '#api/generated/core-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
-import { groupBy } from '#api/meta/collections.ts';
-import { first } from '#api/meta/order.ts';
+import { groupBy } from '#lib/collections.ts';
+import { first } from '#lib/order.ts';
 import type { NatService } from '#kernel/host.ts';
 import { parseAddress, serviceOfRule } from '#wire/address.ts';
-import { isReadyEndpoint, isSliceOf, rulesOf } from '../closeups/network/service.ts';
-import type { ProcessRecord } from '../history/records.ts';
-import type { Snapshot } from '../view/snapshot.ts';
-import { isBuiltIn } from '../view/subject.ts';
+import { isReadyEndpoint, isSliceOf, rulesOf } from '../../model/closeups/network/service.ts';
+import type { ProcessRecord } from '../../record/records.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
+import { isBuiltIn } from '../../model/subject.ts';
 import type { Fact, Fan, Overview, Sources, Spoke } from './model.ts';
 import { fanTable, limitSpokes, note } from './blocks.ts';
 import { podBox } from './boxes.ts';

@@ -1,12 +1,12 @@
-// Recognizes a traced message as one of the kinds in `view/message-kinds.ts`.
+// Recognizes a traced message as one of the kinds in `record/message-kinds.ts`.
 import type { MessageEvent } from '#kernel/world.ts';
 import type { HttpFrame, HttpRequest } from '#wire/http/http.ts';
 import { raftMessagesOf } from '#wire/etcd/raft-peer.ts';
-import { kindOf, objectOfKey } from '../history/describe-event.ts';
-import { spokenName } from '../history/names.ts';
-import type { MessageKind } from '../view/message-kinds.ts';
-import { valueAt } from '../view/relations.ts';
+import { kindOf, objectOfKey } from '../../record/describe-event.ts';
+import { spokenName } from '../../record/names.ts';
+import type { MessageKind } from '../../record/message-kinds.ts';
 import { imageLabel } from './boxes.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 export interface ReadMessage {
   readonly kind: MessageKind;

@@ -1,6 +1,6 @@
 // Reads the playhead's position and the trace from an overview's `Sources`.
 import type { TraceEvent } from '#kernel/world.ts';
-import type { TraceStore } from '../history/trace-store.ts';
+import type { TraceStore } from '../../record/trace-store.ts';
 import type { Sources } from './model.ts';
 
 export const isPast = ({ shown, present }: Sources): boolean => shown.atMs < present.atMs;

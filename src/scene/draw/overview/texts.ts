@@ -1,5 +1,5 @@
 // The words that several overviews share.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 
 export const common = defineTexts('overview', {
   status: 'Status',

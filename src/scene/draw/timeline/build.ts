@@ -1,21 +1,26 @@
 // Builds the timeline for a range from what was recorded. It shows states and counts, and claims no causes.
-import { defineTexts, verbatim } from '#actions/text.ts';
+import { defineTexts, verbatim } from '#text/text.ts';
 import type { EventId } from '#kernel/host.ts';
-import type { Moments } from '../history/moments.ts';
-import type { Interval } from '../history/request-counts.ts';
-import type { SceneStore } from '../history/scene-store.ts';
-import { changesOf } from '../story/effects/effect.ts';
-import { isSystemNamespace } from '../view/application.ts';
-import { parseRef } from '../view/catalog.ts';
-import { rankRecords, type Ranking } from '../view/subject.ts';
+import type { Moments } from '../../record/moments.ts';
+import type { Interval } from '../../record/request-counts.ts';
+import type { SceneStore } from '../../record/scene-store.ts';
+import { changesOf } from '../../judge/effects/effect.ts';
+import { isSystemNamespace } from '../../model/application.ts';
+import { parseRef } from '../../model/catalog.ts';
+import { rankRecords, type Ranking } from '../../model/subject.ts';
 import { findCosts, findDisruptions, type CostSources } from './costs.ts';
 import { findFlags } from './flags.ts';
 import { planAxis } from './folds.ts';
 import { controlPlaneGroup, outsideGroup, workersGroup } from './machine-groups.ts';
-import type { Flag, Group, TimelineModel, TimelineQuestion } from './model.ts';
-import type { TimelineRecorder, WorkloadTrack } from './recorder.ts';
+import type {
+  Flag,
+  Group,
+  TimelineModel,
+  TimelineQuestion,
+} from '../../judge/availability/timeline.ts';
+import type { TimelineRecorder, WorkloadTrack } from '../../judge/availability/recorder.ts';
 import { failureLane, requestLane, runsIn, type RequestAxis } from './request-lanes.ts';
-import { changesIn } from './spans.ts';
+import { changesIn } from '../../judge/availability/spans.ts';
 import { readyLane, workloadGroup } from './workload-group.ts';
 
 const texts = defineTexts('timeline', { demo: 'shop (demo)' });
@@ -29,7 +34,7 @@ export interface TimelineSources extends CostSources {
 /** An entry's range shows this much of the time before and after it. */
 const contextMs = 5000;
 const fewWorkloads = 6;
-const maxWorkloads = 40;
+const usualWorkloads = 40;
 
 /** From an input to the last thing that it changed or cost. */
 function rangeOfEntry(
@@ -113,7 +118,13 @@ function findInvolved(
 export function buildTimeline(
   sources: TimelineSources,
   run: Interval,
-  { range: asked = run, lanes, bars = 120, maxRows }: TimelineQuestion,
+  {
+    range: asked = run,
+    lanes,
+    bars = 120,
+    maxRows,
+    maxWorkloads = usualWorkloads,
+  }: TimelineQuestion,
 ): TimelineModel {
   const { timeline: recorder, visits, store, moments } = sources;
   const nowMs = run.toMs;
@@ -131,7 +142,9 @@ export function buildTimeline(
 
   const machines = [...store.records()].filter((record) => record.table === 'machine');
   const context = { range, faults: sources.faults.all, machines, recorder, maxRows };
-  const workloads = [...(foldsDemo ? own : tracks), ...findInvolved(sources, flags, chosen)]
+  const listed = [...(foldsDemo ? own : tracks), ...findInvolved(sources, flags, chosen)];
+  const moreWorkloads = listed.length - maxWorkloads;
+  const workloads = listed
     .slice(-maxWorkloads)
     .flatMap((each) => workloadGroup(context, each) ?? []);
   const others = [
@@ -159,5 +172,13 @@ export function buildTimeline(
   const requests = visited.map((each) => requestLane(each, { ...axis, bars, nowMs }, disruptions));
   if (foldsDemo) groups.push(demoGroup(sources, range, { ...axis, bars, nowMs }, ranking));
 
-  return { ...axis, nowMs, flags, requests, groups, isChosen: lanes !== undefined };
+  return {
+    ...axis,
+    nowMs,
+    flags,
+    requests,
+    groups,
+    isChosen: lanes !== undefined,
+    ...(moreWorkloads > 0 && { moreWorkloads }),
+  };
 }

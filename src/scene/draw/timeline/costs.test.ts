@@ -5,8 +5,8 @@ import { LiveRun } from '#session/run/live-run.ts';
 import { openCluster } from '#session/run/open-cluster.ts';
 import { shopRun } from '#session/run/opening.ts';
 import { Workbench } from '../apps/testing/workbench.ts';
-import { parseAction, playActions } from '../story/testing/play.ts';
-import { say } from '../story/testing/words.ts';
+import { parseAction, playActions } from '../../tell/story/testing/play.ts';
+import { say } from '../../tell/story/testing/words.ts';
 import { entriesOf, timelineOf } from './testing/check-timeline.ts';
 
 const denyAll = `echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"deny"},"spec":{"podSelector":{}}}' | kubectl apply -f -`;
@@ -202,7 +202,7 @@ it('ends the fault of a big file that is removed by hand', () => {
 });
 
 it('tells the correction of an autoscaler that the errors have ended', () => {
-  const path = 'src/scene/story/testdata/autoscaler-corrected.txt';
+  const path = 'src/scene/tell/story/testdata/autoscaler-corrected.txt';
   const { live } = playActions(readFileSync(path, 'utf8').split('----\n')[0] ?? '');
   live.advance(live.nowMs + 100_000);
 

@@ -7,21 +7,21 @@
 //
 // Invariants: every failed request is in exactly one cost, except the demo's once it has left
 // the story. A cost of zero covers only requests that are too old to still fail.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { EventId } from '#kernel/host.ts';
-import type { FaultLog } from '../history/fault-log.ts';
+import type { FaultLog } from '../../record/fault-log.ts';
 import {
   joinRuns,
   lengthOf,
   longestRequestMs,
   overlaps,
   sumOf,
-} from '../history/request-counts.ts';
-import type { FailureRun, Interval, Loss } from '../history/request-counts.ts';
-import { addUp, type Stopped } from '../history/stop-places.ts';
-import type { EffectLog } from '../story/effects/effect-log.ts';
-import type { Visited, Visits } from '../view/visits.ts';
-import { append } from '#api/meta/collections.ts';
+} from '../../record/request-counts.ts';
+import type { FailureRun, Interval, Loss } from '../../record/request-counts.ts';
+import { addUp, type Stopped } from '../../record/stop-places.ts';
+import type { EffectLog } from '../../judge/effects/effect-log.ts';
+import type { Visited, Visits } from '../../record/visits.ts';
+import { append } from '#lib/collections.ts';
 
 /** Its interval spans the failures or, if there were none, the disruption (`findDisruptions`). */
 export interface Cost extends Interval {

@@ -1,7 +1,7 @@
 // Tests what the timeline shows of a command: its flag, and its workload's lanes.
 import { expect, it } from 'vitest';
 import { Workbench } from '../apps/testing/workbench.ts';
-import { say } from '../story/testing/words.ts';
+import { say } from '../../tell/story/testing/words.ts';
 import { timelineOf } from './testing/check-timeline.ts';
 
 it('names what each command changed, and leaves out those that changed nothing', () => {

@@ -1,20 +1,20 @@
 // The user's inputs as flags, each in two or three words.
 import { isAutomatic } from '#actions/automatic-line.ts';
-import { joinSentences } from '#actions/formats.ts';
-import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
+import { joinSentences } from '#text/formats.ts';
+import { defineTexts, verbatim, type Sentence } from '#text/text.ts';
 import type { EventId } from '#kernel/host.ts';
-import type { TracedEvent } from '../history/describe-event.ts';
-import type { LoggedFault } from '../history/fault-log.ts';
-import type { Moment } from '../history/moments.ts';
-import { shortList, shortMachine, spokenName } from '../history/names.ts';
-import { changesOf, effectsOf, isHelmRecord } from '../story/effects/effect.ts';
-import type { Effect, Recording } from '../story/effects/effect.ts';
-import { nameOf } from '../story/explainer.ts';
-import { valueAt } from '../view/relations.ts';
-import { changedSettings } from '../view/changed-setting.ts';
+import type { TracedEvent } from '../../record/describe-event.ts';
+import type { LoggedFault } from '../../record/fault-log.ts';
+import type { Moment } from '../../record/moments.ts';
+import { shortList, shortMachine, spokenName } from '../../record/names.ts';
+import { changesOf, effectsOf, isHelmRecord } from '../../judge/effects/effect.ts';
+import type { Effect, Recording } from '../../judge/effects/effect.ts';
+import { nameOf } from '../../tell/story/explainer.ts';
+import { changedSettings } from '../../model/changed-setting.ts';
 import { entryRootOf, type CostSources } from './costs.ts';
 import { describeFault, machinesOfFault } from './machine-groups.ts';
-import type { Flag } from './model.ts';
+import type { Flag } from '../../judge/availability/timeline.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('timeline.flag', {
   powerOff: 'Power off {{names}}',

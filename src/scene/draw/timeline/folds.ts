@@ -1,5 +1,5 @@
 // Chooses where the time axis ends, and which quiet stretches it folds away.
-import { lengthOf, sumOf, type Interval } from '../history/request-counts.ts';
+import { lengthOf, sumOf, type Interval } from '../../record/request-counts.ts';
 
 /** This much of a quiet stretch stays on either side of its fold. */
 const marginMs = 5000;

@@ -1,17 +1,21 @@
 // The groups of the workers and of the control plane: what happened to each machine, beside what
 // Kubernetes made of it.
-import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
-import { sameData } from '../history/diff.ts';
-import { isolates, cutOffBy, machinesOf, sidesOf } from '../history/network-rules.ts';
-import { isActiveAt, type LoggedFault } from '../history/fault-log.ts';
-import { shortList, shortMachine } from '../history/names.ts';
-import type { MachineRecord } from '../history/records.ts';
-import { overlaps, type Interval } from '../history/request-counts.ts';
-import { valueAt, type Series } from '../history/series.ts';
-import type { Group, State, StateLane } from './model.ts';
-import type { ControlPlaneState, NodeState, TimelineRecorder } from './recorder.ts';
-import { changesIn, edgesOf, spansOf, timesOf, state } from './spans.ts';
-import { nodesAmong } from '../view/infrastructure.ts';
+import { defineTexts, verbatim, type Sentence } from '#text/text.ts';
+import { sameData } from '../../record/diff.ts';
+import { isolates, cutOffBy, machinesOf, sidesOf } from '../../record/network-rules.ts';
+import { isActiveAt, type LoggedFault } from '../../record/fault-log.ts';
+import { shortList, shortMachine } from '../../record/names.ts';
+import type { MachineRecord } from '../../record/records.ts';
+import { overlaps, type Interval } from '../../record/request-counts.ts';
+import { valueAt, type Series } from '../../record/series.ts';
+import type { Group, State, StateLane } from '../../judge/availability/timeline.ts';
+import type {
+  ControlPlaneState,
+  NodeState,
+  TimelineRecorder,
+} from '../../judge/availability/recorder.ts';
+import { changesIn, edgesOf, spansOf, timesOf, state } from '../../judge/availability/spans.ts';
+import { nodesAmong } from '../../model/infrastructure.ts';
 
 const texts = defineTexts('timeline.machines', {
   workers: 'Workers',

@@ -1,17 +1,17 @@
 // A visited Service's lane: its answered and failed requests, and each run of failures.
-import { defineTexts, verbatim } from '#actions/text.ts';
+import { defineTexts, verbatim } from '#text/text.ts';
 import {
   joinRuns,
   lengthOf,
   longestRequestMs,
   overlaps,
   sumOf,
-} from '../history/request-counts.ts';
-import type { FailureRun, Interval } from '../history/request-counts.ts';
-import { valueAt } from '../history/series.ts';
-import type { Visited } from '../view/visits.ts';
-import type { RequestLane, StateLane } from './model.ts';
-import { edgesOf, spansOf } from './spans.ts';
+} from '../../record/request-counts.ts';
+import type { FailureRun, Interval } from '../../record/request-counts.ts';
+import { valueAt } from '../../record/series.ts';
+import type { Visited } from '../../record/visits.ts';
+import type { RequestLane, StateLane } from '../../judge/availability/timeline.ts';
+import { edgesOf, spansOf } from '../../judge/availability/spans.ts';
 
 const texts = defineTexts('timeline.requests', {
   rate: { zero: 'stopped', one: '1 per second', other: '{{count}} per second' },

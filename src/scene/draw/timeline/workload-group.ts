@@ -1,13 +1,24 @@
 // A workload's group: a bar for each pod by revision, or with many pods, how many are ready.
-import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
-import { shortMachine, shortImage } from '../history/names.ts';
-import { overlaps, type Interval } from '../history/request-counts.ts';
-import { valueAt, type Series } from '../history/series.ts';
-import { parseRef } from '../view/catalog.ts';
-import { changedSettings } from '../view/changed-setting.ts';
-import type { Group, Lane, LevelLane, State, StateLane } from './model.ts';
-import type { PodState, PodTrack, Revision, WorkloadTrack } from './recorder.ts';
-import { changesIn, spansOf, timesOf, state } from './spans.ts';
+import { defineTexts, verbatim, type Sentence } from '#text/text.ts';
+import { shortMachine, shortImage } from '../../record/names.ts';
+import { overlaps, type Interval } from '../../record/request-counts.ts';
+import { valueAt, type Series } from '../../record/series.ts';
+import { parseRef } from '../../model/catalog.ts';
+import { changedSettings } from '../../model/changed-setting.ts';
+import type {
+  Group,
+  Lane,
+  LevelLane,
+  State,
+  StateLane,
+} from '../../judge/availability/timeline.ts';
+import type {
+  PodState,
+  PodTrack,
+  Revision,
+  WorkloadTrack,
+} from '../../judge/availability/recorder.ts';
+import { changesIn, spansOf, timesOf, state } from '../../judge/availability/spans.ts';
 
 const texts = defineTexts('timeline.pods', {
   title: 'Pods of {{name}}',

@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { seedsFrom } from '#test/testing/seeds.ts';
-import { experiments, scriptOf } from '../../timeline/testing/experiments.ts';
+import { experiments, scriptOf } from '../../draw/timeline/testing/experiments.ts';
 import type { Effect } from '../effects/effect.ts';
-import { playActions } from '../testing/play.ts';
+import { playActions } from '../../tell/story/testing/play.ts';
 
 const policy = (name: string, podSelector: object): string => {
   const type = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy' };
@@ -90,7 +90,7 @@ it.each([
   check(script, bystander, afterSeconds, 35),
 );
 
-const folder = 'src/scene/story/testdata';
+const folder = 'src/scene/tell/story/testdata';
 const scripts = [
   ...readdirSync(folder)
     .filter((name) => name.endsWith('.txt'))

@@ -1,8 +1,8 @@
 // Tests that being the latest input, or the one that woke a controller, doesn't make an input an owner.
 import { expect, it } from 'vitest';
 import type { Effect } from '../effects/effect.ts';
-import { playActions, badgeOf } from '../testing/play.ts';
-import { say } from '../testing/words.ts';
+import { playActions, badgeOf } from '../../tell/story/testing/play.ts';
+import { say } from '../../tell/story/testing/words.ts';
 
 const web = '50s kubectl create deployment web --image=nginx --replicas=3';
 const scheduler = 'm-k8s/kube-scheduler';

@@ -11,10 +11,11 @@
 // Failures count as one until the pod has been Ready for `recoveryMs` without any. Its start isn't one.
 import { isReady } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { longestRequestMs } from '../../history/request-counts.ts';
-import { remember } from '../../view/logs.ts';
-import { referencesOf, valueAt, type Reference } from '../../view/relations.ts';
+import { longestRequestMs } from '../../record/request-counts.ts';
+import { remember } from '../../record/logs.ts';
+import { referencesOf, type Reference } from '../../model/relations.ts';
 import { latestOf, type TimedInput, type Writers } from './writers.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** A change that has reached a pod. `sinceMs` is when the pod first used what was changed. */
 interface Use {

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { seedsFrom } from '#test/testing/seeds.ts';
 import { judgeSequence } from './testing/judge.ts';
-import { parseAction } from '../testing/play.ts';
+import { parseAction } from '../../tell/story/testing/play.ts';
 import { drawSequence, firstInputMs, sequenceOf, setKey } from './testing/sequences.ts';
 import type { Options } from './testing/sequences.ts';
 

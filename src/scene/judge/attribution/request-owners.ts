@@ -21,18 +21,18 @@ import type { EventId } from '#kernel/host.ts';
 import type { KernelEvent, Place } from '#kernel/world.ts';
 import { fromController, noHealthyNode } from '#programs/outside/traffic/events.ts';
 import type { WorkloadEvent } from '#programs/workloads/events.ts';
-import { routerOf, type FailedCall } from '../../causes/failed-requests.ts';
-import type { PlaceSources } from '../../causes/stop-place.ts';
-import { affectsLink, cutOffBy } from '../../history/network-rules.ts';
-import { sameData } from '../../history/diff.ts';
-import { isProcessFault, type FaultLog, type LoggedFault } from '../../history/fault-log.ts';
-import { isSystemNamespace } from '../../view/application.ts';
-import { refOf, type Ref } from '../../view/catalog.ts';
-import { remember, type Timed } from '../../view/logs.ts';
+import { routerOf, type FailedCall } from '../../model/causes/failed-requests.ts';
+import type { PlaceSources } from '../../model/causes/stop-place.ts';
+import { affectsLink, cutOffBy } from '../../record/network-rules.ts';
+import { sameData } from '../../record/diff.ts';
+import { isProcessFault, type FaultLog, type LoggedFault } from '../../record/fault-log.ts';
+import { isSystemNamespace } from '../../model/application.ts';
+import { refOf, type Ref } from '../../model/catalog.ts';
+import { remember, type Timed } from '../../record/logs.ts';
 import { endpointChange, versionsOf, type Effect } from '../effects/effect.ts';
 import { PodChanges } from './pod-changes.ts';
 import { latestOf, type TimedInput, type Writers } from './writers.ts';
-import { longestRequestMs } from '../../history/request-counts.ts';
+import { longestRequestMs } from '../../record/request-counts.ts';
 
 /** One visitor's request that failed. Times are virtual milliseconds. */
 export interface LostRequest {

@@ -2,7 +2,7 @@
 // it. This adds them to the record of faults, and says whose each exit and restart is.
 import type { EventId } from '#kernel/host.ts';
 import type { KernelEvent, TraceEvent } from '#kernel/world.ts';
-import type { FaultLog, LoggedFault } from '../../history/fault-log.ts';
+import type { FaultLog, LoggedFault } from '../../record/fault-log.ts';
 import type { Traced } from '../effects/effect.ts';
 
 const controlPlane = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];

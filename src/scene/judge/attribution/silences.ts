@@ -11,19 +11,19 @@
 import { isReady } from '#api/core/pod-state.ts';
 import type { Node } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { CheckReport } from '#programs/outside/load-balancer/events.ts';
 import { parseAddress } from '#wire/address.ts';
-import type { TracedEvent } from '../../history/describe-event.ts';
-import type { FaultLog, LoggedFault } from '../../history/fault-log.ts';
-import type { ObjectChange } from '../../history/reducers/etcd.ts';
-import type { SceneStore } from '../../history/scene-store.ts';
-import { remember } from '../../view/logs.ts';
-import { valueAt } from '../../view/relations.ts';
+import type { TracedEvent } from '../../record/describe-event.ts';
+import type { FaultLog, LoggedFault } from '../../record/fault-log.ts';
+import type { ObjectChange } from '../../record/reducers/etcd.ts';
+import type { SceneStore } from '../../record/scene-store.ts';
+import { remember } from '../../record/logs.ts';
 import { hasType, versionsOf, type Effect, type Traced } from '../effects/effect.ts';
 import type { Party, Suspects } from './suspects.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const conditionOf = (node: Node | undefined, type: string) =>
   findCondition(node?.status?.conditions, type)?.status;

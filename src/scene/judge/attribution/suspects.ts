@@ -8,11 +8,11 @@
 // Invariants: `updateQuorum` runs after every fault and repair. Inputs are event ids, which grow
 // with time, so `Math.max` picks the later input, and prefers any input to none (0).
 import type { EventId } from '#kernel/host.ts';
-import { affectsLink, machinesOf } from '../../history/network-rules.ts';
-import { isProcessFault, type FaultLog, type LoggedFault } from '../../history/fault-log.ts';
-import type { SceneStore } from '../../history/scene-store.ts';
+import { affectsLink, machinesOf } from '../../record/network-rules.ts';
+import { isProcessFault, type FaultLog, type LoggedFault } from '../../record/fault-log.ts';
+import type { SceneStore } from '../../record/scene-store.ts';
 import { latestOf, type TimedInput } from './writers.ts';
-import { readEtcd } from '../../facts/etcd.ts';
+import { readEtcd } from '../../model/facts/etcd.ts';
 
 /** A component whose messages someone is waiting for, and what it needs to send them. */
 export interface Party {

@@ -1,11 +1,11 @@
 // When a write leaves the cluster something to do for an object, and when that is done.
 import { isActive, isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { refOf, type Ref } from '../../view/catalog.ts';
-import { valueAt } from '../../view/relations.ts';
+import { refOf, type Ref } from '../../model/catalog.ts';
 import type { Write } from '../effects/effect.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** Their controllers react to every change of their spec, and to the loss of a dependent. */
 export const reconciledKinds = [

@@ -7,14 +7,15 @@
 //
 // It also knows which command last set each path of an object, so that a later command can be said to
 // override it. Input 0 means nobody. `work.ts` has the rules for what asks for work, and when it's done.
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { EventId } from '#kernel/host.ts';
-import { refOf, type Ref } from '../../view/catalog.ts';
-import { remember } from '../../view/logs.ts';
-import { valueAt, withValue } from '../../view/relations.ts';
+import { refOf, type Ref } from '../../model/catalog.ts';
+import { remember } from '../../record/logs.ts';
+import { withValue } from '../../model/relations.ts';
 import type { Effect } from '../effects/effect.ts';
 import { asksForWork, disturbsParent, isDone, keepsDesiredState, parentOf } from './work.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** An input (the id of its first event), and when it acted, in virtual milliseconds. */
 export interface TimedInput {

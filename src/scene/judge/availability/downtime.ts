@@ -1,14 +1,14 @@
 // For how long a workload had no serving pod.
-import type { FaultLog } from '../history/fault-log.ts';
-import { cutOffBy } from '../history/network-rules.ts';
-import { valueAt } from '../history/series.ts';
-import type { Ref } from '../view/catalog.ts';
-import { nodesAmong } from '../view/infrastructure.ts';
-import type { Snapshot } from '../view/snapshot.ts';
-import type { Interval } from './model.ts';
+import type { FaultLog } from '../../record/fault-log.ts';
+import { cutOffBy } from '../../record/network-rules.ts';
+import { valueAt } from '../../record/series.ts';
+import type { Ref } from '../../model/catalog.ts';
+import { nodesAmong } from '../../model/infrastructure.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
+import type { Interval } from './timeline.ts';
 import type { TimelineRecorder } from './recorder.ts';
 import { edgesOf, timesOf } from './spans.ts';
-import { isUnserved } from '../facts/workload.ts';
+import { isUnserved } from '../../model/facts/workload.ts';
 
 export interface DowntimeSources {
   readonly timeline: TimelineRecorder;

@@ -5,20 +5,20 @@ import type { Pod, PodSpec } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { PreStopReport } from '#programs/node/kubelet/events.ts';
-import type { FailedCall } from '../causes/failed-requests.ts';
-import { podVerdict, type PodVerdict } from '../facts/verdicts.ts';
-import type { TracedEvent } from '../history/describe-event.ts';
-import type { KeyStore } from '../history/key-store.ts';
-import type { PodRecord } from '../history/records.ts';
-import type { ObjectChange } from '../history/reducers/etcd.ts';
-import { record, type Series } from '../history/series.ts';
-import type { SceneStore } from '../history/scene-store.ts';
-import type { TraceStore } from '../history/trace-store.ts';
-import { workloadOf } from '../story/effects/read-effect.ts';
-import { isSystemNamespace } from '../view/application.ts';
-import { refOf, type Ref } from '../view/catalog.ts';
-import { remember } from '../view/logs.ts';
-import { factsOfRecords } from '../facts/facts.ts';
+import type { FailedCall } from '../../model/causes/failed-requests.ts';
+import { podVerdict, type PodVerdict } from '../../model/facts/verdicts.ts';
+import type { TracedEvent } from '../../record/describe-event.ts';
+import type { KeyStore } from '../../record/key-store.ts';
+import type { PodRecord } from '../../record/records.ts';
+import type { ObjectChange } from '../../record/reducers/etcd.ts';
+import { record, type Series } from '../../record/series.ts';
+import type { SceneStore } from '../../record/scene-store.ts';
+import type { TraceStore } from '../../record/trace-store.ts';
+import { workloadOf } from '../effects/read-effect.ts';
+import { isSystemNamespace } from '../../model/application.ts';
+import { refOf, type Ref } from '../../model/catalog.ts';
+import { remember } from '../../record/logs.ts';
+import { factsOfRecords } from '../../model/facts/facts.ts';
 
 /** What `kubectl get pods` says, and whether the pod's processes are gone or frozen. */
 export type PodState = Pick<PodRecord, 'mark' | 'status' | 'restarts'> & {

@@ -1,9 +1,9 @@
 // Turns recorded changes into the bars of a lane.
-import { sameData } from '../history/diff.ts';
-import type { Interval } from '../history/request-counts.ts';
-import type { Change } from '../history/series.ts';
-import type { Lane, State } from './model.ts';
-import type { Sentence } from '#actions/text.ts';
+import { sameData } from '../../record/diff.ts';
+import type { Interval } from '../../record/request-counts.ts';
+import type { Change } from '../../record/series.ts';
+import type { Lane, State } from './timeline.ts';
+import type { Sentence } from '#text/text.ts';
 
 /** A bar's look, with its labels from the longest to the shortest. */
 export const state = (tone: State['tone'], ...labels: Sentence[]): State => ({ tone, labels });

@@ -1,7 +1,7 @@
 // What the timeline draws, as plain data. Times are virtual milliseconds.
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { EventId } from '#kernel/host.ts';
-import type { Bucket, FailureRun, Interval } from '../history/request-counts.ts';
+import type { Bucket, FailureRun, Interval } from '../../record/request-counts.ts';
 
 export type { Bucket, Interval };
 
@@ -20,6 +20,8 @@ export interface TimelineQuestion {
   readonly bars?: number;
   /** A workload whose pods need more lanes than this is drawn as counts. */
   readonly maxRows?: number | undefined;
+  /** How many workloads get a group. */
+  readonly maxWorkloads?: number | undefined;
 }
 
 export interface State {
@@ -101,6 +103,8 @@ export interface TimelineModel extends Interval {
   readonly flags: readonly Flag[];
   readonly requests: readonly RequestLane[];
   readonly groups: readonly Group[];
+  /** How many workloads `maxWorkloads` has left out, if any. */
+  readonly moreWorkloads?: number;
   /** Whether its groups were asked for by name, and so are all open. */
   readonly isChosen: boolean;
 }

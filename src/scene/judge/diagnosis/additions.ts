@@ -2,15 +2,16 @@
 // an app's owner never commits. None of it changes the user's files.
 import type { OfferedAddOn } from '#api/add-ons/to-add.ts';
 import { classNameOf } from '#api/core/volume-match.ts';
-import { findMeant } from '#api/meta/distance.ts';
+import { findMeant } from '#lib/distance.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import type { Application } from '../view/application.ts';
-import { parseRef, refOf, type Ref } from '../view/catalog.ts';
-import { referencesOf, valueAt } from '../view/relations.ts';
+import type { Application } from '../../model/application.ts';
+import { parseRef, refOf, type Ref } from '../../model/catalog.ts';
+import { referencesOf } from '../../model/relations.ts';
 import { waitingClaims } from './claims.ts';
 import type { Problem } from './problem.ts';
 import { placeholderAnnotation } from './rules/configuration/placeholder.ts';
 import { lacksGatewayApi, missingNamespaceIn } from './rules/configuration/refused.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 export interface Additions {
   readonly addOns: readonly OfferedAddOn[];

@@ -2,16 +2,16 @@
 // identifies the cause, and the repair fixes it.
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Command } from '#actions/command.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { openCluster } from '#session/run/open-cluster.ts';
 import { newRun } from '#session/run/opening.ts';
 import { editedObjects, tryRepair } from '#session/trials/try-repair.ts';
 import { writeEdits } from '#ui/pictures/problems/write-edits.ts';
-import { parseRef } from '../view/catalog.ts';
+import { parseRef } from '../../model/catalog.ts';
 import type { Problem } from './problem.ts';
-import { expectWorded } from '../apps/testing/rule-tests.ts';
-import { Workbench } from '../apps/testing/workbench.ts';
-import { say } from '../story/testing/words.ts';
+import { expectWorded } from '../../draw/apps/testing/rule-tests.ts';
+import { Workbench } from '../../draw/apps/testing/workbench.ts';
+import { say } from '../../tell/story/testing/words.ts';
 import { askedErrors, clusterErrors } from './testing/asked-errors.ts';
 import { findDisagreements } from './testing/disagreements.ts';
 import { visitedCluster } from './testing/visited-cluster.ts';

@@ -1,6 +1,6 @@
 // Puts into words why NetworkPolicies block a call from one workload to another.
-import { defineTexts } from '#actions/text.ts';
-import type { BlockedCall } from '../causes/policy-check.ts';
+import { defineTexts } from '#text/text.ts';
+import type { BlockedCall } from '../../model/causes/policy-check.ts';
 import { formatLabels, setField, type Finding } from './problem.ts';
 
 export const texts = defineTexts('problem.call-dropped', {

@@ -2,9 +2,9 @@
 import { classNameOf, isReservedFor, mismatchOf } from '#api/core/volume-match.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '#api/generated/core-v1.ts';
 import { formatLabelSelector, matchesLabelSelector } from '#api/meta/labels.ts';
-import type { Application } from '../view/application.ts';
-import { usesOf } from '../apps/cards.ts';
-import type { Entry, Ref } from '../view/catalog.ts';
+import type { Application } from '../../model/application.ts';
+import { usesOf } from '../../model/apps/cards.ts';
+import type { Entry, Ref } from '../../model/catalog.ts';
 import { formatLabels } from './problem.ts';
 
 /**

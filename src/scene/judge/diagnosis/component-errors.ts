@@ -1,10 +1,10 @@
 // Finds the error that a problem about a node or a component should quote.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { findRelevantLine } from '../apps/pod-interior.ts';
-import type { Application } from '../view/application.ts';
-import { lastingPrograms } from '../view/infrastructure.ts';
+import { findRelevantLine } from '../../model/apps/pod-interior.ts';
+import type { Application } from '../../model/application.ts';
+import { lastingPrograms } from '../../model/infrastructure.ts';
 import type { Finding, Problem } from './problem.ts';
 
 const texts = defineTexts('problem.component', {

@@ -1,6 +1,6 @@
 // Puts into words why a connection fails.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { ConnectionCause } from '../causes/connection.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { ConnectionCause } from '../../model/causes/connection.ts';
 import { describeBlockedCall } from './blocked-call.ts';
 
 const texts = defineTexts('problem.connection', {

@@ -1,10 +1,10 @@
 // Traces a cause from the workloads that it stops, through their Services, to their callers.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { isReady, type Application, type Workload } from '../view/application.ts';
-import { healthOf } from '../apps/cards.ts';
-import type { Ref } from '../view/catalog.ts';
-import { workloadFacts } from '../facts/workload.ts';
-import { listOf } from '../history/names.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { isReady, type Application, type Workload } from '../../model/application.ts';
+import { healthOf } from '../../model/apps/cards.ts';
+import type { Ref } from '../../model/catalog.ts';
+import { workloadFacts } from '../../model/facts/workload.ts';
+import { listOf } from '../../record/names.ts';
 
 const texts = defineTexts('consequence', {
   noEndpoints: {

@@ -1,6 +1,6 @@
 // The single source of diagnosis. The health line, the problem list, a story's ending, the tutor
 // and `attach` all use it.
-import type { Application } from '../view/application.ts';
+import type { Application } from '../../model/application.ts';
 import { beginWithRequests } from './failing-requests.ts';
 import { examine } from './find-problems.ts';
 import type { Problem } from './problem.ts';

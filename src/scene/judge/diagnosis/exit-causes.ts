@@ -1,16 +1,16 @@
 // Why a container exited: the request that had just failed, or the field of its pod that explains
 // the error in its log.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import type { Application } from '../view/application.ts';
-import type { Entry, Ref } from '../view/catalog.ts';
-import type { FailedRequest } from '../view/observations.ts';
-import { arePortsAssumed } from '../view/ports.ts';
-import { findConnectionCause } from '../causes/connection.ts';
-import { examineLookup } from '../causes/failed-lookup.ts';
+import type { Application } from '../../model/application.ts';
+import type { Entry, Ref } from '../../model/catalog.ts';
+import type { FailedRequest } from '../../model/observations.ts';
+import { arePortsAssumed } from '../../model/ports.ts';
+import { findConnectionCause } from '../../model/causes/connection.ts';
+import { examineLookup } from '../../model/causes/failed-lookup.ts';
 import { describeConnection } from './connections.ts';
 import { explainLog, servicesNamedIn } from './log-causes.ts';
-import { findRelevantLine } from '../apps/pod-interior.ts';
+import { findRelevantLine } from '../../model/apps/pod-interior.ts';
 import { describeLookup } from './lookups.ts';
 import type { Finding, RunningContainer } from './problem.ts';
 import { explainRouting } from './routing.ts';

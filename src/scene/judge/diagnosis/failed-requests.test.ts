@@ -1,8 +1,8 @@
 // Breaks one request at each hop. It must get an entry, whether or not its cause is known, and the
 // entry must go away afterward.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { Workbench } from '../apps/testing/workbench.ts';
-import { say } from '../story/testing/words.ts';
+import { Workbench } from '../../draw/apps/testing/workbench.ts';
+import { say } from '../../tell/story/testing/words.ts';
 import { findDisagreements } from './testing/disagreements.ts';
 import { patch, poll, stopClient } from './testing/own-apps.ts';
 

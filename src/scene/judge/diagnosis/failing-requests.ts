@@ -1,19 +1,19 @@
 // Begins with the requests: while an app's requests keep failing, the problem at which most of them
 // stop comes first. No rule needs to know about this, because a stop is matched with what findings
 // declare anyway: their objects, their pods and their outages.
-import { joinSentences } from '#actions/formats.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { joinSentences } from '#text/formats.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
-import { healthOf } from '../apps/cards.ts';
-import { factsOf } from '../facts/facts.ts';
-import { isUnserved, recordOf } from '../facts/workload.ts';
-import { affectsLink } from '../history/network-rules.ts';
-import { sumOf } from '../history/request-counts.ts';
-import { keyOfPlace, nodeOfPlace, objectOfPlace, unknownPlace } from '../history/stop-places.ts';
-import { hasEnded, isAlive, type Application, type Workload } from '../view/application.ts';
-import { parseRef, type Entry, type Ref } from '../view/catalog.ts';
-import { stopsMachine, type Outage } from '../view/infrastructure.ts';
-import type { LostRequests, Stop } from '../view/observations.ts';
+import { healthOf } from '../../model/apps/cards.ts';
+import { factsOf } from '../../model/facts/facts.ts';
+import { isUnserved, recordOf } from '../../model/facts/workload.ts';
+import { affectsLink } from '../../record/network-rules.ts';
+import { sumOf } from '../../record/request-counts.ts';
+import { keyOfPlace, nodeOfPlace, objectOfPlace, unknownPlace } from '../../record/stop-places.ts';
+import { hasEnded, isAlive, type Application, type Workload } from '../../model/application.ts';
+import { parseRef, type Entry, type Ref } from '../../model/catalog.ts';
+import { stopsMachine, type Outage } from '../../model/infrastructure.ts';
+import type { LostRequests, Stop } from '../../model/observations.ts';
 import { describeFailingRequests, pathOf, requestsFail } from './cluster-rules/requests-fail.ts';
 import { terrariumBug } from './cluster-rules/terrarium-bug.ts';
 import { isAboutCall, problemOf } from './find-problems.ts';

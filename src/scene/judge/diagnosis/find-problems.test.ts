@@ -1,9 +1,9 @@
 // Tests the order of problems, and a rule's parameters, using literal objects.
 import { expect, it } from 'vitest';
 import type { ApiObject } from '#api/meta/object.ts';
-import { Application } from '../view/application.ts';
-import { answerApps } from '../answer-apps.ts';
-import { Catalog } from '../view/catalog.ts';
+import { Application } from '../../model/application.ts';
+import { answerApps } from '../../answer-apps.ts';
+import { Catalog } from '../../model/catalog.ts';
 import { findProblems } from './find-problems.ts';
 import type { Rule } from './problem.ts';
 import { quotaExceeded } from './rules/workloads/quota-exceeded.ts';

@@ -1,5 +1,5 @@
 // Runs every rule. To add one, write a file in `rules/` and list it here.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { dnsDown } from './cluster-rules/dns-down.ts';
 import { etcdAlarm } from './cluster-rules/etcd-alarm.ts';
 import { etcdStartedEmpty } from './cluster-rules/etcd-started-empty.ts';
@@ -16,11 +16,11 @@ import { terrariumBug } from './cluster-rules/terrarium-bug.ts';
 import { findConsequences, findDeadServices } from './consequences.ts';
 import { quoteComponent } from './component-errors.ts';
 import { quoteObjects } from './object-errors.ts';
-import { describeOutages } from '../view/infrastructure.ts';
-import type { Application } from '../view/application.ts';
-import { healthOf } from '../apps/cards.ts';
-import { parseRef, type Ref } from '../view/catalog.ts';
-import { rankApplication } from '../view/subject.ts';
+import { describeOutages } from '../../model/infrastructure.ts';
+import type { Application } from '../../model/application.ts';
+import { healthOf } from '../../model/apps/cards.ts';
+import { parseRef, type Ref } from '../../model/catalog.ts';
+import { rankApplication } from '../../model/subject.ts';
 import {
   describe,
   type Finding,
@@ -96,7 +96,7 @@ import { wrongServicePort } from './rules/network/wrong-service-port.ts';
 import { wrongTargetPort } from './rules/network/wrong-target-port.ts';
 import { ofUnfinishedRollout } from '../settings/rollouts.ts';
 import { withoutRepeats } from '../settings/setting.ts';
-import { describeUnserved, usersWorkloads } from '../facts/workload.ts';
+import { describeUnserved, usersWorkloads } from '../../model/facts/workload.ts';
 import { concerns } from './routes.ts';
 
 /**

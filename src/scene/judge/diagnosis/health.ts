@@ -1,23 +1,23 @@
 // The health line: why requests keep failing, or else the worst problem and what still works. If no
 // rule finds anything, it says what was measured, because a problem may exist that no rule knows.
-import { defineText, defineTexts, type Sentence } from '#actions/text.ts';
-import { isAlive, isLasting, isOwn, isReady, type Application } from '../view/application.ts';
-import { healthOf, progressOf } from '../apps/cards.ts';
-import { parseRef } from '../view/catalog.ts';
-import { rankApplication } from '../view/subject.ts';
+import { defineText, defineTexts, type Sentence } from '#text/text.ts';
+import { isAlive, isLasting, isOwn, isReady, type Application } from '../../model/application.ts';
+import { healthOf, progressOf } from '../../model/apps/cards.ts';
+import { parseRef } from '../../model/catalog.ts';
+import { rankApplication } from '../../model/subject.ts';
 import { nameSome } from './consequences.ts';
 import type { FailingApp } from './failing-requests.ts';
 import { findOpenProbe } from './probes.ts';
 import { isClusterProblem, type Problem } from './problem.ts';
-import { elected } from '../closeups/subject.ts';
+import { elected } from '../../model/closeups/subject.ts';
 import { findEmptyEtcd } from './cluster-rules/etcd-started-empty.ts';
 
 import { describeFailures, isStillResponding, measureAnswers, recentStatus } from './visitors.ts';
 import { visitedApps, type Answered } from './visitors.ts';
-import { factsOf, type Facts } from '../facts/facts.ts';
-import { describeUnserved, usersWorkloads, workloadFacts } from '../facts/workload.ts';
-import { sumOf } from '../history/request-counts.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { factsOf, type Facts } from '../../model/facts/facts.ts';
+import { describeUnserved, usersWorkloads, workloadFacts } from '../../model/facts/workload.ts';
+import { sumOf } from '../../record/request-counts.ts';
+import { sameJson } from '#lib/equality.ts';
 import { isReady as hasReadyCondition } from '#api/core/pod-state.ts';
 
 const texts = defineTexts('health', {

@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { LiveRun } from '#session/run/live-run.ts';
 import { openCluster } from '#session/run/open-cluster.ts';
 import type { PresetName } from '#actions/run.ts';
-import { computeGaps } from '../history/gaps.ts';
+import { computeGaps } from '../../record/gaps.ts';
 import { forecastLoss } from './impact.ts';
-import type { NodeRecord, PodRecord } from '../history/records.ts';
-import { leaderOf } from '../story/leaders.ts';
-import { parseAction } from '../story/testing/play.ts';
-import { say } from '../story/testing/words.ts';
+import type { NodeRecord, PodRecord } from '../../record/records.ts';
+import { leaderOf } from '../../tell/story/leaders.ts';
+import { parseAction } from '../../tell/story/testing/play.ts';
+import { say } from '../../tell/story/testing/words.ts';
 
 function start(preset: PresetName) {
   const live = new LiveRun(openCluster, {

@@ -1,6 +1,6 @@
 // Relationships between records, and a forecast based on them: what survives if a machine, process
 // or pod fails.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { isTerminalPhase } from '#api/core/pod-state.ts';
 import { runtimes } from '#wire/node/runtimes.ts';
 import type {
@@ -9,12 +9,12 @@ import type {
   PodRecord,
   ProcessRecord,
   SceneRecord,
-} from '../history/records.ts';
-import type { Sentence } from '../history/sentences.ts';
-import { jobOf } from '../history/well-known.ts';
-import { rankRecords, worstLossFirst } from '../view/subject.ts';
-import { readEtcd } from '../facts/etcd.ts';
-import { factsOfRecords } from '../facts/facts.ts';
+} from '../../record/records.ts';
+import type { Sentence } from '../../record/sentences.ts';
+import { jobOf } from '../../record/well-known.ts';
+import { rankRecords, worstLossFirst } from '../../model/subject.ts';
+import { readEtcd } from '../../model/facts/etcd.ts';
+import { factsOfRecords } from '../../model/facts/facts.ts';
 
 const forecastTexts = defineTexts('forecast', {
   majority: 'Without it, etcd still has quorum: {{left}} of {{all}} members.',

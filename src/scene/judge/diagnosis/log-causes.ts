@@ -1,12 +1,12 @@
 // Picks the most informative line from a failed container's log, and explains a few well-known
 // ones.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { findMeant } from '#api/meta/distance.ts';
-import type { Application } from '../view/application.ts';
-import type { Ref } from '../view/catalog.ts';
+import { findMeant } from '#lib/distance.ts';
+import type { Application } from '../../model/application.ts';
+import type { Ref } from '../../model/catalog.ts';
 import { setField, type RunningContainer, type UsualRepair } from './problem.ts';
-import { referencesOf } from '../view/relations.ts';
+import { referencesOf } from '../../model/relations.ts';
 
 const texts = defineTexts('problem.crash-loop', {
   password:

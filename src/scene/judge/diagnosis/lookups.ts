@@ -1,6 +1,6 @@
 // Puts into words why a pod can't resolve a name.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { LookupCause } from '../causes/failed-lookup.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { LookupCause } from '../../model/causes/failed-lookup.ts';
 import { describeBlockedCall } from './blocked-call.ts';
 
 const texts = defineTexts('problem.lookup', {

@@ -1,11 +1,11 @@
 // Clusters that nearly meet a sentence's condition, and of which that sentence would be false.
 import { describe, expect, it } from 'vitest';
-import type { NodeRecord } from '../history/records.ts';
-import { podRecord } from '../history/reducers/pods.ts';
+import type { NodeRecord } from '../../record/records.ts';
+import { podRecord } from '../../record/reducers/pods.ts';
 import { ofUnlimitedEviction } from '../settings/eviction.ts';
 import { ofPinnedPod } from '../settings/lost-node.ts';
-import { say } from '../story/testing/words.ts';
-import type { LostRequests } from '../view/observations.ts';
+import { say } from '../../tell/story/testing/words.ts';
+import type { LostRequests } from '../../model/observations.ts';
 import { forecastLoss } from './impact.ts';
 import {
   ago,

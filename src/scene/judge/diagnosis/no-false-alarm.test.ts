@@ -1,8 +1,8 @@
 // Tests setups that look odd but aren't faults: the picture draws them normally, and no rule flags
 // them.
 import { beforeAll, expect, it } from 'vitest';
-import type { Card } from '../apps/graph.ts';
-import { Workbench } from '../apps/testing/workbench.ts';
+import type { Card } from '../../model/apps/graph.ts';
+import { Workbench } from '../../draw/apps/testing/workbench.ts';
 
 const pod = (name: string, container: string, rest = '') => `---
 {apiVersion: v1, kind: Pod, metadata: {name: ${name}, labels: {app: ${name}}},

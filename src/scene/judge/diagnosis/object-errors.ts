@@ -1,8 +1,8 @@
 // Finds the error that a problem about the user's objects should quote, if its rule has quoted none.
 import type { Pod } from '#api/generated/core-v1.ts';
-import { findErrorLine } from '../apps/pod-interior.ts';
-import { isReady, type Application } from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
+import { findErrorLine } from '../../model/apps/pod-interior.ts';
+import { isReady, type Application } from '../../model/application.ts';
+import type { Entry } from '../../model/catalog.ts';
 import {
   livePods,
   recentEnd,

@@ -1,15 +1,15 @@
 // Tests the full message for each of `ownApps`, which must go away once its cause is fixed.
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Sentence } from '#actions/text.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import type { Sentence } from '#text/text.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { newRun } from '#session/run/opening.ts';
 import { editedObjects } from '#session/trials/try-repair.ts';
 import { exampleManifest } from '#test/testing/applications.ts';
-import { isOwn } from '../view/application.ts';
-import { parseRef } from '../view/catalog.ts';
-import { expectWorded } from '../apps/testing/rule-tests.ts';
-import { Workbench } from '../apps/testing/workbench.ts';
-import { say } from '../story/testing/words.ts';
+import { isOwn } from '../../model/application.ts';
+import { parseRef } from '../../model/catalog.ts';
+import { expectWorded } from '../../draw/apps/testing/rule-tests.ts';
+import { Workbench } from '../../draw/apps/testing/workbench.ts';
+import { say } from '../../tell/story/testing/words.ts';
 import type { Problem } from './problem.ts';
 import { commonMistakes } from './testing/common-mistakes.ts';
 import { findDisagreements } from './testing/disagreements.ts';

@@ -1,11 +1,12 @@
 // Why RBAC denied a request: the grant that came closest, and the one thing that ruled it out.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { PolicyRule } from '#api/generated/rbac-v1.ts';
 import { ruleAllows, subjectName } from '#api/rbac/rules.ts';
-import { isSystemNamespace, type Application } from '../view/application.ts';
-import type { Catalog, Entry } from '../view/catalog.ts';
-import type { Denial } from '../view/observations.ts';
-import { referencesOf, valueAt, type Field } from '../view/relations.ts';
+import { isSystemNamespace, type Application } from '../../model/application.ts';
+import type { Catalog, Entry } from '../../model/catalog.ts';
+import type { Denial } from '../../model/observations.ts';
+import { referencesOf, type Field } from '../../model/relations.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('problem.permission', {
   subject: '{{kind}} `{{name}}` grants this to `{{subject}}`, but the pod runs as `{{user}}`.',

@@ -1,9 +1,9 @@
 // The one place that says where requests stopped, for an entry's cost and for the health line.
-import { shortMachine } from '#actions/short-machine.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { sumOf } from '../history/request-counts.ts';
-import { nodeOfPlace, objectOfPlace } from '../history/stop-places.ts';
-import type { StopPlace, Stopped } from '../history/stop-places.ts';
+import { shortMachine } from '#text/short-machine.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { sumOf } from '../../record/request-counts.ts';
+import { nodeOfPlace, objectOfPlace } from '../../record/stop-places.ts';
+import type { StopPlace, Stopped } from '../../record/stop-places.ts';
 
 /** The keys are the kinds of places. `onNode` is a workload, with its node. */
 const names = defineTexts('place', {

@@ -1,13 +1,13 @@
 // Names the field of a pod that rules out the nodes that came closest to fitting.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { requiredNodes } from '#api/core/node-selector.ts';
 import { tolerates } from '#api/core/tolerations.ts';
 import type { Node, NodeSelector, Pod, PodSpec } from '#api/generated/core-v1.ts';
 import { formatLabelSelector, matchesMap } from '#api/meta/labels.ts';
-import { volumeOfClaim } from '../apps/disks.ts';
-import type { Application } from '../view/application.ts';
+import { volumeOfClaim } from '../../model/apps/disks.ts';
+import type { Application } from '../../model/application.ts';
 import { formatLabels } from './problem.ts';
-import { formatTaint, blockingTaints } from '../closeups/match/nodes.ts';
+import { formatTaint, blockingTaints } from '../../model/closeups/match/nodes.ts';
 
 const texts = defineTexts('problem.placement', {
   labels: 'The pod’s `{{field}}` requires `{{selector}}`, but no node matches.',

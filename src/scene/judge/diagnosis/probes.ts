@@ -1,13 +1,14 @@
 // Determines from a pod's events why one of its probes fails.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Container, Pod } from '#api/generated/core-v1.ts';
-import { isAlive, type Application, type Workload } from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
-import type { ProbeKind } from '../view/observations.ts';
+import { isAlive, type Application, type Workload } from '../../model/application.ts';
+import type { Entry } from '../../model/catalog.ts';
+import type { ProbeKind } from '../../model/observations.ts';
 import { setField, type UsualRepair } from './problem.ts';
-import { describeProbe } from '../apps/pod-interior.ts';
-import { openPorts } from '../view/ports.ts';
-import { valueAt, type Field } from '../view/relations.ts';
+import { describeProbe } from '../../model/apps/pod-interior.ts';
+import { openPorts } from '../../model/ports.ts';
+import { type Field } from '../../model/relations.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 export const probeTexts = defineTexts('problem.probe', {
   scheme:

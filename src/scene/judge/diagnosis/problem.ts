@@ -1,17 +1,17 @@
 // The types for problems and the rules that find them, and the helpers that rules share.
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { OfferedAddOn } from '#api/add-ons/to-add.ts';
 import type { Job } from '#api/generated/batch-v1.ts';
 import type { ContainerStatus, Pod } from '#api/generated/core-v1.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
 import type { Labels } from '#api/meta/labels.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { parseTime } from '#api/meta/time.ts';
-import { jobsOf } from '../apps/cards.ts';
-import type { Subject } from '../closeups/close-up.ts';
-import { labelTexts } from '../closeups/match/table.ts';
-import type { Outage } from '../view/infrastructure.ts';
-import type { Offer } from '../view/offer.ts';
+import { parseTime } from '#lib/time.ts';
+import { jobsOf } from '../../model/apps/cards.ts';
+import type { Subject } from '../../model/closeups/close-up.ts';
+import { labelTexts } from '../../model/closeups/match/table.ts';
+import type { Outage } from '../../model/infrastructure.ts';
+import type { Offer } from '../../model/offer.ts';
 import {
   containersOf,
   createdMs,
@@ -20,11 +20,11 @@ import {
   type Application,
   type ContainerAt,
   type Workload,
-} from '../view/application.ts';
-import { refOf, type Entry, type Ref } from '../view/catalog.ts';
-import type { Field } from '../view/relations.ts';
+} from '../../model/application.ts';
+import { refOf, type Entry, type Ref } from '../../model/catalog.ts';
+import type { Field } from '../../model/relations.ts';
 import type { Setting } from '../settings/setting.ts';
-import { factsOf } from '../facts/facts.ts';
+import { factsOf } from '../../model/facts/facts.ts';
 
 /** A field of an object. */
 interface FieldLocation {

@@ -3,11 +3,16 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { newRun } from '#session/run/opening.ts';
 import { publishedManifest, triesPublished } from '#test/testing/applications.ts';
-import type { Story } from '../story/story.ts';
-import { application, mistakes, namespaceOf, type Mistake } from '../apps/testing/mistakes.ts';
-import { describeRules, wordsOf } from '../apps/testing/rule-tests.ts';
-import { applicationIn, runHealthy } from '../apps/testing/situations.ts';
-import { Workbench } from '../apps/testing/workbench.ts';
+import type { Story } from '../../tell/story/story.ts';
+import {
+  application,
+  mistakes,
+  namespaceOf,
+  type Mistake,
+} from '../../draw/apps/testing/mistakes.ts';
+import { describeRules, wordsOf } from '../../draw/apps/testing/rule-tests.ts';
+import { applicationIn, runHealthy } from '../../draw/apps/testing/situations.ts';
+import { Workbench } from '../../draw/apps/testing/workbench.ts';
 
 describeRules(applicationIn);
 

@@ -1,12 +1,12 @@
 // Who sends requests to a Service, and what those requests depend on.
 import type { Pod, Service } from '#api/generated/core-v1.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { isAlive, isOwn, isRouter, type Application } from '../view/application.ts';
-import { parseRef, type Entry, type Ref } from '../view/catalog.ts';
-import { referencesOf, type Field } from '../view/relations.ts';
-import { arePortsAssumed } from '../view/ports.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import { isAlive, isOwn, isRouter, type Application } from '../../model/application.ts';
+import { parseRef, type Entry, type Ref } from '../../model/catalog.ts';
+import { referencesOf, type Field } from '../../model/relations.ts';
+import { arePortsAssumed } from '../../model/ports.ts';
 import type { Finding } from './problem.ts';
-import { failureMs } from '../view/observations.ts';
+import { failureMs } from '../../model/observations.ts';
 
 /** Whether the pod runs a simulated program. A stand-in only guesses which requests to send. */
 export const sendsRealRequests = (app: Application, pod: Entry<Pod> | undefined): boolean =>

@@ -1,9 +1,9 @@
 // Puts into words why an ingress or gateway controller answered with an error status.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { distance } from '#api/meta/distance.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { distance } from '#lib/distance.ts';
 import type { RouteFailure } from '#client/events.ts';
-import { parseRef, type Ref } from '../view/catalog.ts';
-import type { HttpError } from '../view/observations.ts';
+import { parseRef, type Ref } from '../../model/catalog.ts';
+import type { HttpError } from '../../model/observations.ts';
 
 export const routingTexts = defineTexts('problem.routing', {
   noRules:

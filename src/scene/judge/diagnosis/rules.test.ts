@@ -1,16 +1,16 @@
 // Tests the list of problem rules: each one has a scenario, and names a lesson that exists.
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { findProblems, rules } from './find-problems.ts';
 import type { Rule } from './problem.ts';
 import { askedErrors, clusterErrors } from './testing/asked-errors.ts';
 import { commonMistakes } from './testing/common-mistakes.ts';
 import { withWeb } from './testing/literal-cluster.ts';
 import { ownApps } from './testing/own-apps.ts';
-import { laterTroubles } from '../apps/testing/later-troubles.ts';
-import { mistakes } from '../apps/testing/mistakes.ts';
-import { expectWorded, wordsOf } from '../apps/testing/rule-tests.ts';
+import { laterTroubles } from '../../draw/apps/testing/later-troubles.ts';
+import { mistakes } from '../../draw/apps/testing/mistakes.ts';
+import { expectWorded, wordsOf } from '../../draw/apps/testing/rule-tests.ts';
 
 it('leaves no rule untried', () => {
   const tried = [

@@ -1,8 +1,8 @@
 // Checks and sentences that several cluster rules share.
-import { defineTexts } from '#actions/text.ts';
-import { isOwn, type Application } from '../view/application.ts';
-import type { Ref } from '../view/catalog.ts';
-import { isUnserved } from '../facts/workload.ts';
+import { defineTexts } from '#text/text.ts';
+import { isOwn, type Application } from '../../model/application.ts';
+import type { Ref } from '../../model/catalog.ts';
+import { isUnserved } from '../../model/facts/workload.ts';
 
 const texts = defineTexts('consequence', {
   noAnswer: 'kubectl can’t get or change objects',

@@ -1,7 +1,7 @@
 // Traces an operating system error in a container to the field of its pod that causes it.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { Application } from '../view/application.ts';
-import type { Field } from '../view/relations.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { Application } from '../../model/application.ts';
+import type { Field } from '../../model/relations.ts';
 import type { RunningContainer } from './problem.ts';
 
 const texts = defineTexts('problem.system-error', {

@@ -1,13 +1,13 @@
 // The results of the visitors' requests over the last few seconds.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Service } from '#api/generated/core-v1.ts';
-import type { Entry } from '../view/catalog.ts';
-import type { LostRequests } from '../view/observations.ts';
-import { rankApplication } from '../view/subject.ts';
-import type { Application } from '../view/application.ts';
-import type { TrafficRecord, PodRecord } from '../history/records.ts';
-import { sumOf } from '../history/request-counts.ts';
-import { factsOf } from '../facts/facts.ts';
+import type { Entry } from '../../model/catalog.ts';
+import type { LostRequests } from '../../model/observations.ts';
+import { rankApplication } from '../../model/subject.ts';
+import type { Application } from '../../model/application.ts';
+import type { TrafficRecord, PodRecord } from '../../record/records.ts';
+import { sumOf } from '../../record/request-counts.ts';
+import { factsOf } from '../../model/facts/facts.ts';
 
 /** The keys are values of `Answered`. */
 const failureTexts = defineTexts('health.failures', {

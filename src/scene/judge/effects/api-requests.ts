@@ -2,16 +2,16 @@
 import type { ApiObject } from '#api/meta/object.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
-import { refOf, type Ref } from '../../view/catalog.ts';
-import type { Observations } from '../../view/observations.ts';
-import type { RequestLog } from '../../view/request-log.ts';
-import type { SceneStore } from '../../history/scene-store.ts';
-import { isFromCli, isWrite, requestOf, type Request } from '../../view/request.ts';
+import { refOf, type Ref } from '../../model/catalog.ts';
+import type { Observations } from '../../model/observations.ts';
+import type { RequestLog } from '../../record/request-log.ts';
+import type { SceneStore } from '../../record/scene-store.ts';
+import { isFromCli, isWrite, requestOf, type Request } from '../../record/request.ts';
 import type { Effect, Traced } from './effect.ts';
 import { actorOf, findCause, plainEffect, senderOf, workloadOf } from './read-effect.ts';
 import type { Sources } from './read-effect.ts';
-import type { FaultLog } from '../../history/fault-log.ts';
-import type { Visits } from '../../view/visits.ts';
+import type { FaultLog } from '../../record/fault-log.ts';
+import type { Visits } from '../../record/visits.ts';
 
 export interface Stores extends Sources {
   readonly store: SceneStore;

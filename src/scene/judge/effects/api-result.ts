@@ -1,6 +1,6 @@
 // A bounded copy of what the API server returned for one of the user's reads.
 import type { ApiObject } from '#api/meta/object.ts';
-import type { Request } from '../../view/request.ts';
+import type { Request } from '../../record/request.ts';
 
 export interface ApiResult {
   readonly type: 'result';

@@ -1,6 +1,6 @@
 // How far each of a command's API requests got. One that gets no answer has no other effect.
 import type { TraceEvent } from '#kernel/world.ts';
-import type { TracedEvent } from '../../history/describe-event.ts';
+import type { TracedEvent } from '../../record/describe-event.ts';
 
 /** The latest that the trace shows of a request. */
 export interface Attempt {

@@ -1,6 +1,6 @@
 // Where a change has stopped or is waiting: the first stage with work to do whose component can't do it.
-import type { Ref } from '../view/catalog.ts';
-import type { Outage } from '../view/infrastructure.ts';
+import type { Ref } from '../../model/catalog.ts';
+import type { Outage } from '../../model/infrastructure.ts';
 
 /** In the order in which a change passes them. */
 export const stages = [

@@ -17,11 +17,11 @@ import type { FileUse, MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { EvictionReport } from '#programs/node/kubelet/events.ts';
 import type { HttpFrame } from '#wire/http/http.ts';
 import type { HoldReport } from '#wire/waits.ts';
-import type { FailedCall } from '../../causes/failed-requests.ts';
-import { kindOf, type TracedEvent } from '../../history/describe-event.ts';
-import type { ObjectChange } from '../../history/reducers/etcd.ts';
-import { parseRef, refOf, type Ref } from '../../view/catalog.ts';
-import { demoNamespace, Ranking, rankRecords, ranks } from '../../view/subject.ts';
+import type { FailedCall } from '../../model/causes/failed-requests.ts';
+import { kindOf, type TracedEvent } from '../../record/describe-event.ts';
+import type { ObjectChange } from '../../record/reducers/etcd.ts';
+import { parseRef, refOf, type Ref } from '../../model/catalog.ts';
+import { demoNamespace, Ranking, rankRecords, ranks } from '../../model/subject.ts';
 import { ApiRequests, type Stores } from './api-requests.ts';
 import {
   createsWorkload,
@@ -51,7 +51,7 @@ import { Watches } from './watches.ts';
 import { RequestOwners } from '../attribution/request-owners.ts';
 import { isComponent, noteMachineChange, noteExit, noteStart } from '../attribution/restarts.ts';
 import { Writers } from '../attribution/writers.ts';
-import { isSystemNamespace } from '../../view/application.ts';
+import { isSystemNamespace } from '../../model/application.ts';
 import { serviceOfTarget } from '#wire/address.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
 

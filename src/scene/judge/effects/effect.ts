@@ -1,24 +1,24 @@
 // An effect is one thing that happened because of a command or a fault. It is plain data.
 import type { Command } from '#actions/command.ts';
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { RouteReport } from '#client/events.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { Place, TraceEvent } from '#kernel/world.ts';
 import type { HoldReport } from '#wire/waits.ts';
-import { machinesOf } from '../../history/network-rules.ts';
-import type { ObjectOf, Ref } from '../../view/catalog.ts';
-import { templateFields } from '../../view/relations.ts';
-import type { TracedEvent } from '../../history/describe-event.ts';
-import type { Request } from '../../view/request.ts';
-import type { FailedCall } from '../../causes/failed-requests.ts';
-import type { Blocker } from '../blocker.ts';
+import { machinesOf } from '../../record/network-rules.ts';
+import type { ObjectOf, Ref } from '../../model/catalog.ts';
+import { templateFields } from '../../model/relations.ts';
+import type { TracedEvent } from '../../record/describe-event.ts';
+import type { Request } from '../../record/request.ts';
+import type { FailedCall } from '../../model/causes/failed-requests.ts';
+import type { Blocker } from './blocker.ts';
 import type { Attempt } from './attempts.ts';
 import type { ApiResult } from './api-result.ts';
 import type { OutOfDateReport } from '#wire/security/tls-handshake.ts';
-import type { LoggedFault } from '../../history/fault-log.ts';
-import type { Rank, Ranking } from '../../view/subject.ts';
+import type { LoggedFault } from '../../record/fault-log.ts';
+import type { Rank, Ranking } from '../../model/subject.ts';
 
 export type Traced<Type extends TracedEvent['type']> = TracedEvent & { readonly type: Type };
 

@@ -1,7 +1,7 @@
 // The recorded portion of a command's output.
-import { fitLines, shorten, type Output } from '../closeups/annotated.ts';
-import { decodingErrorIn } from '../view/strict-errors.ts';
-import { effectsOf, type Effect } from './effects/effect.ts';
+import { fitLines, shorten, type Output } from '../../model/closeups/annotated.ts';
+import { decodingErrorIn } from '../../model/strict-errors.ts';
+import { effectsOf, type Effect } from './effect.ts';
 
 const maxLineLength = 160;
 const widestTable = 76;

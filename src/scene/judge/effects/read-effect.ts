@@ -4,12 +4,12 @@ import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { Place, TraceEvent } from '#kernel/world.ts';
-import { refOf, type Ref } from '../../view/catalog.ts';
-import type { EventOf } from '../../view/event-log.ts';
-import { displayNameOf, type TracedEvent } from '../../history/describe-event.ts';
-import type { ObjectChange } from '../../history/reducers/etcd.ts';
-import type { KeyStore } from '../../history/key-store.ts';
-import type { TraceStore } from '../../history/trace-store.ts';
+import { refOf, type Ref } from '../../model/catalog.ts';
+import type { EventOf } from '../../record/event-log.ts';
+import { displayNameOf, type TracedEvent } from '../../record/describe-event.ts';
+import type { ObjectChange } from '../../record/reducers/etcd.ts';
+import type { KeyStore } from '../../record/key-store.ts';
+import type { TraceStore } from '../../record/trace-store.ts';
 import type { Effect, EffectData, Traced, Write } from './effect.ts';
 
 export interface Sources {

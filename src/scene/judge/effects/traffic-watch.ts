@@ -9,11 +9,11 @@
 import type { EventId } from '#kernel/host.ts';
 import { endpointChange, hasType } from './effect.ts';
 import type { Effect, Traced, TrafficChange } from './effect.ts';
-import { hasReachedServer, type FailedCall } from '../../causes/failed-requests.ts';
-import type { FaultLog } from '../../history/fault-log.ts';
-import { remember } from '../../view/logs.ts';
+import { hasReachedServer, type FailedCall } from '../../model/causes/failed-requests.ts';
+import type { FaultLog } from '../../record/fault-log.ts';
+import { remember } from '../../record/logs.ts';
 import type { LostRequest, RequestOwners } from '../attribution/request-owners.ts';
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
 
 export interface OwnedFailure extends LostRequest {
   readonly owner: EventId;

@@ -1,6 +1,6 @@
 // A request that a fault holds up may still get through after the repair, even if its command has
 // given up by then.
-import { failureCodeOf } from '../printed.ts';
+import { failureCodeOf } from './printed.ts';
 import type { Attempt } from './attempts.ts';
 import { effectsOf, type Effect, type Recording, type RequestOutcome } from './effect.ts';
 

@@ -2,8 +2,8 @@
 import type { EventId } from '#kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { HttpFrame } from '#wire/http/http.ts';
-import type { TraceStore } from '../../history/trace-store.ts';
-import { isFromCli, type Request } from '../../view/request.ts';
+import type { TraceStore } from '../../record/trace-store.ts';
+import { isFromCli, type Request } from '../../record/request.ts';
 import { readResult } from './api-result.ts';
 import type { Effect } from './effect.ts';
 import { actorOf, findCause, plainEffect, senderOf } from './read-effect.ts';

@@ -1,6 +1,6 @@
 // Field-by-field changes to user-written objects between two points in time.
-import type { Stored } from '../history/reducers/stored-object.ts';
-import type { KeyStore } from '../history/key-store.ts';
+import type { Stored } from '../../record/reducers/stored-object.ts';
+import type { KeyStore } from '../../record/key-store.ts';
 
 /** The net change to one object between two points in time. */
 export interface NetChange {

@@ -1,7 +1,7 @@
 // Tests that a lesson's check matches exactly what it specifies, and no near misses. The records
 // have only the relevant fields.
 import { expect, it } from 'vitest';
-import type { SceneRecord } from '../history/records.ts';
+import type { SceneRecord } from '../../record/records.ts';
 import type { CheckBody } from './goal.ts';
 import { measure } from './measure.ts';
 

@@ -1,5 +1,5 @@
 // Evaluates one check against the current cluster, using only the scene's records.
-import type { ObjectRecord, PodRecord, SceneRecord, TrafficRecord } from '../history/records.ts';
+import type { ObjectRecord, PodRecord, SceneRecord, TrafficRecord } from '../../record/records.ts';
 import type { CheckBody, Comparison } from './goal.ts';
 
 /** A goal's measured value, as data that the page renders as text. */

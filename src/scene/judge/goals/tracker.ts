@@ -1,7 +1,7 @@
 // Tracks goals over time: red, amber (true, but not yet for long enough) or green. Its owner calls
 // `update` after every event that changes the scene, so no state is missed (decision 18).
-import { sameData } from '../history/diff.ts';
-import type { Moment } from '../history/moments.ts';
+import { sameData } from '../../record/diff.ts';
+import type { Moment } from '../../record/moments.ts';
 import type { CheckBody, Goal } from './goal.ts';
 import {
   counted,

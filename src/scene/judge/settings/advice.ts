@@ -1,13 +1,19 @@
 // What the user can change so that the same fault costs less. Each kind is offered only under a
 // checked condition, and `test/facts/advice.test.ts` follows it and repeats the fault.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { requiredNodes } from '#api/core/node-selector.ts';
 import { isReady } from '#api/core/pod-state.ts';
-import { findDatabaseStorage } from '../apps/database-storage.ts';
-import { shortMachine } from '../history/names.ts';
+import { findDatabaseStorage } from '../../model/apps/database-storage.ts';
+import { shortMachine } from '../../record/names.ts';
 import type { Setting } from './setting.ts';
-import { isAlive, isOwn, wantedOf, type Application, type Workload } from '../view/application.ts';
-import { servesHttp } from '../view/serves-http.ts';
+import {
+  isAlive,
+  isOwn,
+  wantedOf,
+  type Application,
+  type Workload,
+} from '../../model/application.ts';
+import { servesHttp } from '../../model/serves-http.ts';
 
 const texts = defineTexts('advice', {
   replicas: '{{name}} has only one pod. With `replicas: 2`, another one can keep serving.',

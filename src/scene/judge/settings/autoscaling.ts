@@ -1,11 +1,12 @@
 // The fields that a HorizontalPodAutoscaler went by, according to the conditions that it wrote.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { HorizontalPodAutoscaler } from '#api/generated/autoscaling-v2.ts';
-import { autoscalersOf } from '../apps/cards.ts';
-import type { Application } from '../view/application.ts';
-import type { Entry, Ref } from '../view/catalog.ts';
-import { valueAt, type Field } from '../view/relations.ts';
+import { autoscalersOf } from '../../model/apps/cards.ts';
+import type { Application } from '../../model/application.ts';
+import type { Entry, Ref } from '../../model/catalog.ts';
+import { type Field } from '../../model/relations.ts';
 import { quote, type Setting } from './setting.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('setting.autoscaling', {
   max: '`{{setting}}` keeps the autoscaler from adding more pods.',

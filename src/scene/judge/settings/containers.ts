@@ -1,9 +1,9 @@
 // The fields that the kubelet decides by when it pulls, probes and stops a container.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { parseImageName } from '#wire/images/image-name.ts';
-import { containersOf, type Application } from '../view/application.ts';
-import type { ProbeKind } from '../view/observations.ts';
+import { containersOf, type Application } from '../../model/application.ts';
+import type { ProbeKind } from '../../model/observations.ts';
 import { quote, type Setting, type Source } from './setting.ts';
 
 const texts = defineTexts('setting.container', {

@@ -1,13 +1,13 @@
 // The fields that decide whether and when a pod is evicted.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { isReady } from '#api/core/pod-state.ts';
 import { toleratesTaint } from '#api/core/tolerations.ts';
 import type { Pod, Taint } from '#api/generated/core-v1.ts';
 import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
-import { budgetsOf } from '../apps/cards.ts';
-import { isOwn, type Application, type Workload } from '../view/application.ts';
-import { parseRef, type Entry, type Ref } from '../view/catalog.ts';
-import { rankApplication } from '../view/subject.ts';
+import { budgetsOf } from '../../model/apps/cards.ts';
+import { isOwn, type Application, type Workload } from '../../model/application.ts';
+import { parseRef, type Entry, type Ref } from '../../model/catalog.ts';
+import { rankApplication } from '../../model/subject.ts';
 import { quote, sourceOfPod, type Setting, type Source } from './setting.ts';
 import { adviseOnPods } from './advice.ts';
 import { ofPinnedPod } from './lost-node.ts';

@@ -1,8 +1,8 @@
 // Tests the fields that are costly to play in a cluster, on literal objects.
 import { expect, it } from 'vitest';
 import { condition, withWeb } from '../diagnosis/testing/literal-cluster.ts';
-import { say } from '../story/testing/words.ts';
-import type { Application } from '../view/application.ts';
+import { say } from '../../tell/story/testing/words.ts';
+import type { Application } from '../../model/application.ts';
 import { ofAutoscaling } from './autoscaling.ts';
 import { ofKubeletEviction } from './eviction.ts';
 import { ofUnschedulable } from './scheduling.ts';

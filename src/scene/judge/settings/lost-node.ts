@@ -1,15 +1,15 @@
 // What keeps a workload's pod on a lost node.
-import { joinSentences } from '#actions/formats.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { joinSentences } from '#text/formats.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { compileNodeTerm, requiredNodes, type NodeMatcher } from '#api/core/node-selector.ts';
 import { computeStayMs } from '#api/core/tolerations.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
-import { volumeOfClaim } from '../apps/disks.ts';
-import { shortMachine } from '../history/names.ts';
-import { isAlive, type Application, type Workload } from '../view/application.ts';
-import { factsOf } from '../facts/facts.ts';
-import type { Entry } from '../view/catalog.ts';
+import { volumeOfClaim } from '../../model/apps/disks.ts';
+import { shortMachine } from '../../record/names.ts';
+import { isAlive, type Application, type Workload } from '../../model/application.ts';
+import { factsOf } from '../../model/facts/facts.ts';
+import type { Entry } from '../../model/catalog.ts';
 import { ofUnschedulable } from './scheduling.ts';
 import { quote, sourceOfPod, type Setting } from './setting.ts';
 

@@ -1,14 +1,14 @@
 // The fields that the Deployment, StatefulSet and DaemonSet controllers decide by.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { computeFenceposts, isRollingUpdate, replicasOf } from '#api/apps/rollout-limits.ts';
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '#api/generated/apps-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { sameJson } from '#api/meta/equality.ts';
-import { revisionOf } from '../apps/cards.ts';
-import { sumOf } from '../history/request-counts.ts';
-import { isReady, type Application, type Workload } from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
+import { sameJson } from '#lib/equality.ts';
+import { revisionOf } from '../../model/apps/cards.ts';
+import { sumOf } from '../../record/request-counts.ts';
+import { isReady, type Application, type Workload } from '../../model/application.ts';
+import type { Entry } from '../../model/catalog.ts';
 import { quote, type Setting, type Source } from './setting.ts';
 
 const texts = defineTexts('setting.rollout', {

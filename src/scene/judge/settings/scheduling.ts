@@ -1,8 +1,8 @@
 // The fields by which the scheduler's filters ruled out nodes, according to its own message.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { toleratesTaint } from '#api/core/tolerations.ts';
 import type { Node, Pod, PodSpec } from '#api/generated/core-v1.ts';
-import type { Field } from '../view/relations.ts';
+import type { Field } from '../../model/relations.ts';
 import { quote, type Setting, type Source } from './setting.ts';
 
 const texts = defineTexts('setting.scheduling', {

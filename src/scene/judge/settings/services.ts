@@ -1,11 +1,11 @@
 // The fields that decide which pods a Service lists, and which of them gets a request.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import type { CallFailure } from '#wire/call-failure.ts';
-import { shortList } from '../history/names.ts';
-import { isReady, type Application, type Workload } from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
+import { shortList } from '../../record/names.ts';
+import { isReady, type Application, type Workload } from '../../model/application.ts';
+import type { Entry } from '../../model/catalog.ts';
 import { ofUnfinishedRollout, setsOf } from './rollouts.ts';
 import { quote, sourceOfPod, type Setting } from './setting.ts';
 

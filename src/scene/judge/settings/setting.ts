@@ -1,8 +1,9 @@
 // A field of the user's manifest that a component decided by, with its value and what it did.
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { parseRef, type Ref } from '../view/catalog.ts';
-import { templateFields, valueAt, type Field } from '../view/relations.ts';
+import { parseRef, type Ref } from '../../model/catalog.ts';
+import { templateFields, type Field } from '../../model/relations.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** Plain data. The page finds the line of `field` in the file that describes `object`. */
 export interface Setting {

@@ -2,12 +2,12 @@
 // manifest. The apps of one group share a cluster, because booting takes most of the time.
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { ApiObject } from '#api/meta/object.ts';
-import { Workbench } from '../apps/testing/workbench.ts';
-import { parseAction } from '../story/testing/play.ts';
-import { say } from '../story/testing/words.ts';
-import { parseRef } from '../view/catalog.ts';
-import { valueAt } from '../view/relations.ts';
+import { Workbench } from '../../draw/apps/testing/workbench.ts';
+import { parseAction } from '../../tell/story/testing/play.ts';
+import { say } from '../../tell/story/testing/words.ts';
+import { parseRef } from '../../model/catalog.ts';
 import type { Setting } from './setting.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

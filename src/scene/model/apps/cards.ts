@@ -10,7 +10,7 @@ import type { Direction } from '#api/networking/policy-rules.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
 import { formatLabelSelector, matchesLabelSelector } from '#api/meta/labels.ts';
 import { limitsOf, policiesOf } from '../causes/policy-check.ts';
-import { shortMachine, shortImage } from '../history/names.ts';
+import { shortMachine, shortImage } from '../../record/names.ts';
 import {
   containersOf,
   createdMs,
@@ -21,14 +21,15 @@ import {
   type Workload,
   wantedOf,
   isLasting,
-} from '../view/application.ts';
-import { parseRef, type Entry, type Ref } from '../view/catalog.ts';
+} from '../application.ts';
+import { parseRef, type Entry, type Ref } from '../catalog.ts';
 import { dataChipOf } from './database-storage.ts';
 import type { Card, Chip, Drawn, PolicyBoundary, JobHealth, PodMark, PodSet } from './graph.ts';
-import { referencesOf, valueAt, type Reference } from '../view/relations.ts';
+import { referencesOf, type Reference } from '../relations.ts';
 import { podVerdict } from '../facts/verdicts.ts';
 import { recordOf, workloadFacts } from '../facts/workload.ts';
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const maxListedPods = 48;
 const maxRuns = 5;

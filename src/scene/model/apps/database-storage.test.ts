@@ -1,10 +1,10 @@
 // Tests where a database's files end up, for the usual ways of mounting and moving them.
 import { expect, it } from 'vitest';
 import type { Container } from '#api/generated/core-v1.ts';
-import { Application } from '../view/application.ts';
-import { Catalog } from '../view/catalog.ts';
+import { Application } from '../application.ts';
+import { Catalog } from '../catalog.ts';
 import { findDatabaseStorage, losesData } from './database-storage.ts';
-import { nothingObserved } from '../view/observations.ts';
+import { nothingObserved } from '../observations.ts';
 
 const pgdata = (value: string) => ({ env: [{ name: 'PGDATA', value }] });
 

@@ -7,9 +7,9 @@ import {
   findDatabaseImage,
   type DatabaseImage,
 } from '#wire/images/database-images.ts';
-import type { Application, ContainerAt, Workload } from '../view/application.ts';
+import type { Application, ContainerAt, Workload } from '../application.ts';
 import type { Chip, DataPlace } from './graph.ts';
-import { shortImage } from '../history/names.ts';
+import { shortImage } from '../../record/names.ts';
 
 export interface DatabaseStorage extends ContainerAt {
   readonly database: DatabaseImage;

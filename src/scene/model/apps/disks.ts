@@ -1,6 +1,6 @@
 // Finds the volumes that are on a node or attached to one.
 import type { PersistentVolume } from '#api/generated/core-v1.ts';
-import { refOf, type Catalog } from '../view/catalog.ts';
+import { refOf, type Catalog } from '../catalog.ts';
 import type { Disk } from './graph.ts';
 
 /** The node whose own disk holds the volume. */

@@ -1,9 +1,9 @@
 // The application's picture as plain data, without translated text or positions. `derive-graph.ts`
 // builds it, and the page lays it out.
 import type { PodVerdict } from '../facts/verdicts.ts';
-import type { PodRecord } from '../history/records.ts';
-import type { Ref } from '../view/catalog.ts';
-import type { Rate } from '../view/observations.ts';
+import type { PodRecord } from '../../record/records.ts';
+import type { Ref } from '../catalog.ts';
+import type { Rate } from '../observations.ts';
 
 /** Marks an object that an unapplied edit would create or change. */
 export type Planned = 'new' | 'changed';

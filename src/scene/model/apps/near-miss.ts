@@ -1,8 +1,8 @@
 // Finds the workload that a Service whose selector matches nothing was probably meant for.
 import type { Service } from '#api/generated/core-v1.ts';
-import { findMeant } from '#api/meta/distance.ts';
-import { declaredPortsOf, type Application, type Workload } from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
+import { findMeant } from '#lib/distance.ts';
+import { declaredPortsOf, type Application, type Workload } from '../application.ts';
+import type { Entry } from '../catalog.ts';
 
 /**
  * The closest workload by labels, name and port. Undefined if none is close, or two are equally

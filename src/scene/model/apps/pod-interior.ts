@@ -2,13 +2,14 @@
 // mounts.
 import { isSidecar } from '#api/core/pod-resources.ts';
 import type { Container, ContainerStatus, Pod, Probe, Volume } from '#api/generated/core-v1.ts';
-import { podRecord, resourcesOf, type Requests } from '../history/reducers/pods.ts';
-import type { PodRecord } from '../history/records.ts';
-import { parseRef, type Ref } from '../view/catalog.ts';
+import { podRecord, resourcesOf, type Requests } from '../../record/reducers/pods.ts';
+import type { PodRecord } from '../../record/records.ts';
+import { parseRef, type Ref } from '../catalog.ts';
 import type { Drawn } from './graph.ts';
-import type { ContainerHistory } from '../view/observations.ts';
-import type { ProbeKind } from '../view/observations.ts';
-import { referencesOf, valueAt } from '../view/relations.ts';
+import type { ContainerHistory } from '../observations.ts';
+import type { ProbeKind } from '../observations.ts';
+import { referencesOf } from '../relations.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** A volume or a source of variables. `how` is the mount path, or the variable's name. */
 interface Mount extends Drawn {

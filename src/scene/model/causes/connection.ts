@@ -1,10 +1,10 @@
 // Follows a failed connection through the Service to the pod, and finds the hop where it stops.
 import type { Pod, Service, ServicePort } from '#api/generated/core-v1.ts';
 import { parseAddress } from '#wire/address.ts';
-import { isReady, type Application } from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
-import { arePortsKnown, openPorts } from '../view/ports.ts';
-import type { Field } from '../view/relations.ts';
+import { isReady, type Application } from '../application.ts';
+import type { Entry } from '../catalog.ts';
+import { arePortsKnown, openPorts } from '../ports.ts';
+import type { Field } from '../relations.ts';
 import { findBlockedCall, targetPortOf, type BlockedCall } from './policy-check.ts';
 
 /**

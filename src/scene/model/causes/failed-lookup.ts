@@ -1,10 +1,10 @@
 // Why a pod can't resolve a name: its own DNS settings, a policy, the Service, or the name itself.
 import type { Pod, Service } from '#api/generated/core-v1.ts';
-import { findMeant } from '#api/meta/distance.ts';
+import { findMeant } from '#lib/distance.ts';
 import { wantsClusterDns } from '#wire/dns/pod-dns.ts';
-import type { Application } from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
-import { rankApplication } from '../view/subject.ts';
+import type { Application } from '../application.ts';
+import type { Entry } from '../catalog.ts';
+import { rankApplication } from '../subject.ts';
 import { clusterResolverOf } from './name-lookup.ts';
 import { findBlockedCall, type BlockedCall } from './policy-check.ts';
 

@@ -5,10 +5,10 @@ import type { KernelEvent, MessageEvent, TraceEvent } from '#kernel/world.ts';
 import { parseAddress } from '#wire/address.ts';
 import type { CallFailure, CallQueued } from '#wire/call-failure.ts';
 import type { HttpFrame, HttpResponse } from '#wire/http/http.ts';
-import type { TraceStore } from '../history/trace-store.ts';
-import { remember } from '../view/logs.ts';
+import type { TraceStore } from '../../record/trace-store.ts';
+import { remember } from '../../record/logs.ts';
 import { callOf, type Call } from './call.ts';
-import { longestRequestMs } from '../history/request-counts.ts';
+import { longestRequestMs } from '../../record/request-counts.ts';
 import type { TrafficEvent } from '#programs/outside/traffic/events.ts';
 
 /** A call that was made to answer a request, and failed. */

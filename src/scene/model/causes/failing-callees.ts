@@ -1,7 +1,7 @@
 // The Services that a workload's pods were seen failing to call.
 import { parseAddress } from '#wire/address.ts';
-import type { Application, Workload } from '../view/application.ts';
-import type { Ref } from '../view/catalog.ts';
+import type { Application, Workload } from '../application.ts';
+import type { Ref } from '../catalog.ts';
 
 /** A call counts until it succeeds. A pod in backoff makes none, so it needn't be ongoing. */
 export function findFailingCallees(

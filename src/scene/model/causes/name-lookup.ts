@@ -3,8 +3,8 @@
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import { computeCandidates, parseResolvConf } from '#wire/dns/dns-resolver.ts';
 import { decideDns, wantsClusterDns } from '#wire/dns/pod-dns.ts';
-import type { Application } from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
+import type { Application } from '../application.ts';
+import type { Entry } from '../catalog.ts';
 
 const clusterDomain = 'cluster.local';
 const serviceName = /^(?:([^.]+)\.)?([^.]+)\.([^.]+)\.svc\.cluster\.local$/;

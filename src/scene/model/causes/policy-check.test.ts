@@ -2,8 +2,8 @@
 // behavior.
 import { expect, it } from 'vitest';
 import { createRandom } from '#kernel/random.ts';
-import type { Workload } from '../view/application.ts';
-import { Workbench } from '../apps/testing/workbench.ts';
+import type { Workload } from '../application.ts';
+import { Workbench } from '../../draw/apps/testing/workbench.ts';
 import { findDrop } from './policy-check.ts';
 
 const selectors = [{}, ...['web', 'caller', 'other'].map((app) => ({ matchLabels: { app } }))];

@@ -2,7 +2,7 @@
 import { parseAddress } from '#wire/address.ts';
 import type { Service } from '#api/generated/core-v1.ts';
 import type { NetworkPolicy, NetworkPolicyPeer } from '#api/generated/networking-v1.ts';
-import { findMeant } from '#api/meta/distance.ts';
+import { findMeant } from '#lib/distance.ts';
 import { formatLabelSelector, matchesLabelSelector } from '#api/meta/labels.ts';
 import { maskIp, parseCidr, parseIp } from '#api/networking/ip.ts';
 import {
@@ -15,11 +15,11 @@ import {
   type Direction,
   type TrafficRule,
 } from '#api/networking/policy-rules.ts';
-import { enforcesPolicies } from '../view/add-ons.ts';
-import { declaredPortsOf, type Application, type Workload } from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
-import type { Drop } from '../view/observations.ts';
-import type { Field } from '../view/relations.ts';
+import { enforcesPolicies } from '../add-ons.ts';
+import { declaredPortsOf, type Application, type Workload } from '../application.ts';
+import type { Entry } from '../catalog.ts';
+import type { Drop } from '../observations.ts';
+import type { Field } from '../relations.ts';
 
 /** One rule of a policy, with the field that contains it. */
 export interface PolicyRule extends TrafficRule {

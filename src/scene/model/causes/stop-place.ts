@@ -2,10 +2,10 @@
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { Place } from '#kernel/world.ts';
 import { noHealthyNode } from '#programs/outside/traffic/events.ts';
-import { unknownPlace, type StopPlace } from '../history/stop-places.ts';
-import { isSystemNamespace } from '../view/application.ts';
-import { refOf, type Ref } from '../view/catalog.ts';
-import type { Stop } from '../view/observations.ts';
+import { unknownPlace, type StopPlace } from '../../record/stop-places.ts';
+import { isSystemNamespace } from '../application.ts';
+import { refOf, type Ref } from '../catalog.ts';
+import type { Stop } from '../observations.ts';
 import { routerOf, type FailedCall } from './failed-requests.ts';
 
 interface OwnedPod {

@@ -1,6 +1,6 @@
 // Compares the close-ups of identities, copies and charts with what the tools print in the same run.
 import { beforeEach, describe, expect, it } from 'vitest';
-import { Workbench } from '../apps/testing/workbench.ts';
+import { Workbench } from '../../draw/apps/testing/workbench.ts';
 import type { CloseUp } from './close-up.ts';
 
 let bench: Workbench;

@@ -1,7 +1,7 @@
 // The text close-up: a manifest, a command or a table row with a note beside each line, and a
 // command's output.
-import { formatText } from '#actions/formats.ts';
-import type { Sentence } from '#actions/text.ts';
+import { formatText } from '#text/formats.ts';
+import type { Sentence } from '#text/text.ts';
 
 export interface AnnotatedLine {
   /** Leading spaces set its indentation. */

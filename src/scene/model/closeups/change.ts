@@ -3,19 +3,20 @@ import { isActive } from '#api/core/pod-state.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
 import { appliesTo } from '#api/networking/policy-rules.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { EventId } from '#kernel/host.ts';
-import { referencesOf, valueAt } from '../view/relations.ts';
-import { objectOfKey } from '../history/describe-event.ts';
-import { shortList, shortPod, spokenName } from '../history/names.ts';
+import { referencesOf } from '../relations.ts';
+import { objectOfKey } from '../../record/describe-event.ts';
+import { shortList, shortPod, spokenName } from '../../record/names.ts';
 import { maskedValue } from './configuration/config.ts';
 import { kindAndName } from './match/objects.ts';
 import { truncate, type Truncated } from './pod-tile.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import type { Snapshot } from '../snapshot.ts';
 import { shorten } from './annotated.ts';
 import { withoutUsual } from './usual-values.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** The write to an etcd key in this event. */
 export interface ChangeSubject {

@@ -13,7 +13,7 @@ import { rolloutModel } from './workloads/rollout.ts';
 import { scalingModel } from './workloads/scaling.ts';
 import { serviceModel } from './network/service.ts';
 import { shutdownModel } from './workloads/shutdown.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import type { Snapshot } from '../snapshot.ts';
 import { startModel } from './workloads/start.ts';
 import { volumeModel } from './configuration/volume.ts';
 import { writeModel } from './control-plane/write.ts';

@@ -1,10 +1,10 @@
 // A pod as close-ups draw it, and other helpers that several of them share.
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { podRecord } from '../history/reducers/pods.ts';
-import type { PodRecord } from '../history/records.ts';
-import { shortMachine, shortPod } from '../history/names.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import { podRecord } from '../../record/reducers/pods.ts';
+import type { PodRecord } from '../../record/records.ts';
+import { shortMachine, shortPod } from '../../record/names.ts';
+import type { Snapshot } from '../snapshot.ts';
 import { factsOf } from '../facts/facts.ts';
 import { podVerdict, type PodVerdict } from '../facts/verdicts.ts';
 

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Pod, Toleration } from '#api/generated/core-v1.ts';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
-import { say } from '../story/testing/words.ts';
+import { say } from '../../tell/story/testing/words.ts';
 import { permissionRows } from './control-plane/access.ts';
 import { diffFields } from './change.ts';
 import { usesOf } from './configuration/config.ts';

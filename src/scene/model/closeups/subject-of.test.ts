@@ -1,6 +1,6 @@
 // Which close-up opens when you select something.
 import { expect, it } from 'vitest';
-import type { SceneRecord } from '../history/records.ts';
+import type { SceneRecord } from '../../record/records.ts';
 import { subjectOf } from './subject-of.ts';
 
 const subject = (record: object) =>

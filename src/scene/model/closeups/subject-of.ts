@@ -1,7 +1,7 @@
 // Chooses the close-up for the element that the reader has selected.
-import { refOf } from '../view/catalog.ts';
+import { refOf } from '../catalog.ts';
 import { podVerdict } from '../facts/verdicts.ts';
-import type { PodRecord, SceneRecord } from '../history/records.ts';
+import type { PodRecord, SceneRecord } from '../../record/records.ts';
 import type { Subject } from './close-up.ts';
 
 /** Until a pod has run, its scheduling or its startup is what matters. */

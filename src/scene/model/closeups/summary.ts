@@ -1,6 +1,6 @@
 // The close-up at the end of every story. `story/conclusion.ts` builds it.
-import type { Sentence } from '#actions/text.ts';
-import type { Ref } from '../view/catalog.ts';
+import type { Sentence } from '#text/text.ts';
+import type { Ref } from '../catalog.ts';
 
 /** What one actor did. Its cause is the nearest row above it with a smaller depth. */
 export interface SummaryRow {

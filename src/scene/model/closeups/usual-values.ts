@@ -1,5 +1,5 @@
 // Omits the values that aren't specific to a particular object.
-import { isInjected } from '../apps/plan.ts';
+import { isInjected } from '../injected.ts';
 
 /** What kubectl and the API server add to nearly every object of a kind. */
 const usualValues = new Set([

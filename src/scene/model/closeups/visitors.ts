@@ -1,7 +1,7 @@
 // The visitors' requests over time, for the close-ups that draw them.
-import type { Application } from '../view/application.ts';
-import type { Ref } from '../view/catalog.ts';
-import { ofType, type Snapshot } from '../view/snapshot.ts';
+import type { Application } from '../application.ts';
+import type { Ref } from '../catalog.ts';
+import { ofType, type Snapshot } from '../snapshot.ts';
 import type { VisitorBucket } from './visitor-bucket.ts';
 
 export type { VisitorBucket };

@@ -1,6 +1,6 @@
 // The one place that says where the control plane stands: first etcd, and then what depends on it.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { shortMachine } from '../history/names.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { shortMachine } from '../../record/names.ts';
 import type { Facts } from './facts.ts';
 
 const texts = defineTexts('control-plane', {

@@ -1,8 +1,8 @@
 // Which of etcd's members are running and connected, and whether they can commit a write.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { FaultRule } from '#kernel/world.ts';
-import { cutsRaft } from '../history/network-rules.ts';
-import type { ProcessRecord, SceneRecord } from '../history/records.ts';
+import { cutsRaft } from '../../record/network-rules.ts';
+import type { ProcessRecord, SceneRecord } from '../../record/records.ts';
 
 /** Members go by the names of their machines, in order. */
 export interface EtcdFacts {

@@ -1,13 +1,13 @@
 // The facts of literal clusters, and which sentence each state gets. test/facts runs real ones.
 import { describe, expect, it } from 'vitest';
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import {
   cluster,
   crashing,
   withWeb,
   type LiteralCluster,
-} from '../diagnosis/testing/literal-cluster.ts';
-import type { PodRecord, RaftRecord, SceneRecord } from '../history/records.ts';
+} from '../../judge/diagnosis/testing/literal-cluster.ts';
+import type { PodRecord, RaftRecord, SceneRecord } from '../../record/records.ts';
 import { describeComponents, describeEtcd } from './control-plane.ts';
 import { readEtcd } from './etcd.ts';
 import { factsOf, factsOfRecords } from './facts.ts';

@@ -1,16 +1,16 @@
 // What is really the case at one moment, beside what Kubernetes reports. Everything that speaks of
 // the cluster's state or draws it asks here. README.md explains the model and its invariants.
-import { memoize, memoizeByIdentity } from '#api/meta/memoize.ts';
-import { cutsRaft } from '../history/network-rules.ts';
+import { memoize, memoizeByIdentity } from '#lib/memoize.ts';
+import { cutsRaft } from '../../record/network-rules.ts';
 import type {
   NodeRecord,
   PodRecord,
   ProcessRecord,
   SceneRecord,
   WaitRecord,
-} from '../history/records.ts';
-import { containerOfProcess, isInCharge, jobOf } from '../history/well-known.ts';
-import { Infrastructure, stopsMachine, type Outage } from '../view/infrastructure.ts';
+} from '../../record/records.ts';
+import { containerOfProcess, isInCharge, jobOf } from '../../record/well-known.ts';
+import { Infrastructure, stopsMachine, type Outage } from '../infrastructure.ts';
 import { readEtcd, type EtcdFacts } from './etcd.ts';
 import { isPodRunning, nodeVerdict, type NodeVerdict } from './verdicts.ts';
 

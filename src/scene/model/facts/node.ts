@@ -1,10 +1,10 @@
 // The one place that says where a node stands, from its loss to its return.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { shortList, shortMachine } from '../history/names.ts';
-import type { PodRecord } from '../history/records.ts';
-import { isOwn } from '../view/application.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { shortList, shortMachine } from '../../record/names.ts';
+import type { PodRecord } from '../../record/records.ts';
+import { isOwn } from '../application.ts';
 import type { Facts } from './facts.ts';
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
 
 const texts = defineTexts('node', {
   silent: 'The heartbeats have stopped, but the cluster still lists {{names, and}} as Ready.',

@@ -1,7 +1,7 @@
 // One verdict for a pod, and one for a node. Every picture and sentence starts from these, and
 // scripts/lint/raw-fields.mjs keeps them from judging a pod's fields for themselves.
-import type { NodeRecord, PodRecord } from '../history/records.ts';
-import type { Outage } from '../view/infrastructure.ts';
+import type { NodeRecord, PodRecord } from '../../record/records.ts';
+import type { Outage } from '../infrastructure.ts';
 
 /** ui/design/pods.css draws each of these. */
 export type PodVerdict =

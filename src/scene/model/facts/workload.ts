@@ -1,10 +1,10 @@
 // A workload's facts, and the one place that puts them into words.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { shortList } from '../history/names.ts';
-import type { PodRecord } from '../history/records.ts';
-import { podRecord } from '../history/reducers/pods.ts';
-import { sumOf } from '../history/request-counts.ts';
+import { shortList } from '../../record/names.ts';
+import type { PodRecord } from '../../record/records.ts';
+import { podRecord } from '../../record/reducers/pods.ts';
+import { sumOf } from '../../record/request-counts.ts';
 import {
   isAlive,
   isLasting,
@@ -13,9 +13,9 @@ import {
   wantedOf,
   type Application,
   type Workload,
-} from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
-import { rankApplication } from '../view/subject.ts';
+} from '../application.ts';
+import type { Entry } from '../catalog.ts';
+import { rankApplication } from '../subject.ts';
 import { factsOf, type PodCounts } from './facts.ts';
 
 const texts = defineTexts('workload', {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Workbench } from '../../apps/testing/workbench.ts';
+import { Workbench } from '../../draw/apps/testing/workbench.ts';
 
 const foldersOf = (bench: Workbench) =>
   [...bench.live.scene.store.records()].filter((record) => record.table === 'folder');

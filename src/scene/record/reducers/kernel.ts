@@ -1,6 +1,6 @@
 // Reduces kernel events into machines, processes, connections and faults.
 import type { KernelEvent, TraceEvent } from '#kernel/world.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { ReducerContext } from '../reducer-context.ts';
 import type { MachineRecord, ProcessRecord, WireRecord } from '../records.ts';
 

@@ -1,7 +1,7 @@
 // Builds the records for stored Nodes and all other objects except Pods.
 import { isConditionTrue } from '#api/meta/conditions.ts';
 import type { Node } from '#api/generated/core-v1.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import type { NodeRecord, ObjectRecord } from '../records.ts';
 import { resourcesOf } from './pods.ts';
 import { ownerOf, type KeyParts, type Stored } from './stored-object.ts';

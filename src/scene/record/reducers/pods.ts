@@ -5,11 +5,11 @@ import { isSidecar, requestedAmounts } from '#api/core/pod-resources.ts';
 import { podStatusText } from '#api/core/pod-row.ts';
 import type { ContainerStatus, Pod } from '#api/generated/core-v1.ts';
 import type { ObjectMeta } from '#api/meta/object.ts';
-import { parseTime } from '#api/meta/time.ts';
+import { parseTime } from '#lib/time.ts';
 import { milliValue, wholeValue } from '#api/meta/quantity.ts';
 import type { PodRecord } from '../records.ts';
 import { ownerOf } from './stored-object.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 
 export interface Requests {
   readonly cpuMilli: number;

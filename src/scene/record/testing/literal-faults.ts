@@ -3,7 +3,7 @@ import type { FaultTarget } from '#actions/action-kind.ts';
 import { FaultLog } from '../fault-log.ts';
 import type { SceneRecord, PodRecord } from '../records.ts';
 import { podRecord } from '../reducers/pods.ts';
-import type { Catalog } from '../../view/catalog.ts';
+import type { Catalog } from '../../model/catalog.ts';
 
 function targetOf(record: SceneRecord): FaultTarget | undefined {
   switch (record.table) {

@@ -1,18 +1,18 @@
 // An entry's badge: its outcome in about three words. Like the outcome, it's computed from the shown
 // moment's facts, so a later fault or repair needs no code that corrects it.
-import { defineTexts, verbatim } from '#actions/text.ts';
-import { findEmptyEtcd } from '../diagnosis/cluster-rules/etcd-started-empty.ts';
-import { factsOf } from '../facts/facts.ts';
-import { totalsOf, workloadFacts } from '../facts/workload.ts';
-import { isActiveAt, type LoggedFault } from '../history/fault-log.ts';
-import { shortList, shortMachine } from '../history/names.ts';
+import { defineTexts, verbatim } from '#text/text.ts';
+import { findEmptyEtcd } from '../../judge/diagnosis/cluster-rules/etcd-started-empty.ts';
+import { factsOf } from '../../model/facts/facts.ts';
+import { totalsOf, workloadFacts } from '../../model/facts/workload.ts';
+import { isActiveAt, type LoggedFault } from '../../record/fault-log.ts';
+import { shortList, shortMachine } from '../../record/names.ts';
 import type { Chapter } from '../story/chapters.ts';
 import { findObjects } from '../story/conclusion.ts';
-import type { Recording } from '../story/effects/effect.ts';
+import type { Recording } from '../../judge/effects/effect.ts';
 import { waitingResult } from '../story/result.ts';
 import { statusesOf } from '../story/status.ts';
 import type { Result, Story } from '../story/story.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
 import type { Mechanism } from './mechanism.ts';
 import {
   countedWorkloads,
@@ -21,8 +21,8 @@ import {
   findOwnProblem,
   findWait,
 } from './outcome.ts';
-import { sameJson } from '#api/meta/equality.ts';
-import type { Outage } from '../view/infrastructure.ts';
+import { sameJson } from '#lib/equality.ts';
+import type { Outage } from '../../model/infrastructure.ts';
 
 const texts = defineTexts('badge', {
   deleted: 'Deleted',

@@ -1,14 +1,14 @@
 // Whether a database has started again without the data that it had, and how to keep it next time.
-import { joinSentences } from '#actions/formats.ts';
-import { defineText } from '#actions/text.ts';
+import { joinSentences } from '#text/formats.ts';
+import { defineText } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { isPodRunning } from '../facts/verdicts.ts';
-import { findDatabaseStorage, losesData } from '../apps/database-storage.ts';
-import { describeDataRisk } from '../diagnosis/rules/storage/data-not-persisted.ts';
-import type { Advice } from '../settings/advice.ts';
-import { recordOf } from '../facts/workload.ts';
-import { isAlive, type Application, type Workload } from '../view/application.ts';
-import type { Entry } from '../view/catalog.ts';
+import { isPodRunning } from '../../model/facts/verdicts.ts';
+import { findDatabaseStorage, losesData } from '../../model/apps/database-storage.ts';
+import { describeDataRisk } from '../../judge/diagnosis/rules/storage/data-not-persisted.ts';
+import type { Advice } from '../../judge/settings/advice.ts';
+import { recordOf } from '../../model/facts/workload.ts';
+import { isAlive, type Application, type Workload } from '../../model/application.ts';
+import type { Entry } from '../../model/catalog.ts';
 
 const price = defineText('advice.price', 'On local storage, the pod then waits for its node.');
 

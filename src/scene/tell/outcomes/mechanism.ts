@@ -1,15 +1,15 @@
 // Which of the three mechanisms that the Close-up tab can show a fault sets off.
-import { clocksModel, type ClocksModel } from '../closeups/workloads/clocks.ts';
-import { electionWithin, type ElectionModel } from '../closeups/control-plane/election.ts';
-import { leaseModel, type LeaseModel } from '../closeups/control-plane/lease.ts';
-import { elected, type ElectedProgram } from '../closeups/subject.ts';
-import type { LoggedFault } from '../history/fault-log.ts';
-import { findCrash, type Effect } from '../story/effects/effect.ts';
+import { clocksModel, type ClocksModel } from '../../model/closeups/workloads/clocks.ts';
+import { electionWithin, type ElectionModel } from '../../model/closeups/control-plane/election.ts';
+import { leaseModel, type LeaseModel } from '../../model/closeups/control-plane/lease.ts';
+import { elected, type ElectedProgram } from '../../model/closeups/subject.ts';
+import type { LoggedFault } from '../../record/fault-log.ts';
+import { findCrash, type Effect } from '../../judge/effects/effect.ts';
 import { justBeforeMs } from '../story/hops.ts';
 import { leaderOf } from '../story/leaders.ts';
-import type { Snapshot } from '../view/snapshot.ts';
-import { factsOf } from '../facts/facts.ts';
-import { isOwn } from '../view/application.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
+import { factsOf } from '../../model/facts/facts.ts';
+import { isOwn } from '../../model/application.ts';
 
 export interface Mechanism {
   /** When the fault began, in virtual milliseconds. */

@@ -1,41 +1,42 @@
 // An entry's outcome: where things stand at the shown moment. The entry only says what to ask about.
-// Every answer comes from that moment's facts, and none from a step of its story, which is history.
-import { joinSentences } from '#actions/formats.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
+// Answers come from that moment's facts, because a story's steps are history. Only a rejection is
+// quoted from its step.
+import { joinSentences } from '#text/formats.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { DaemonSet } from '#api/generated/apps-v1.ts';
-import { isUnreachable } from '../facts/verdicts.ts';
-import { budgetsOf, healthOf, progressOf } from '../apps/cards.ts';
-import { findProblems } from '../diagnosis/find-problems.ts';
-import { visitedApps } from '../diagnosis/visitors.ts';
-import { shortList, shortMachine, shortPod } from '../history/names.ts';
-import { describeComponents, describeEtcd } from '../facts/control-plane.ts';
-import { factsOf } from '../facts/facts.ts';
-import { describeNodes, stateOfNode } from '../facts/node.ts';
-import { describeApp, describeWorkloads, workloadFacts } from '../facts/workload.ts';
-import { isActiveAt, type LoggedFault } from '../history/fault-log.ts';
+import { isUnreachable } from '../../model/facts/verdicts.ts';
+import { budgetsOf, healthOf, progressOf } from '../../model/apps/cards.ts';
+import { findProblems } from '../../judge/diagnosis/find-problems.ts';
+import { visitedApps } from '../../judge/diagnosis/visitors.ts';
+import { shortList, shortMachine, shortPod } from '../../record/names.ts';
+import { describeComponents, describeEtcd } from '../../model/facts/control-plane.ts';
+import { factsOf } from '../../model/facts/facts.ts';
+import { describeNodes, stateOfNode } from '../../model/facts/node.ts';
+import { describeApp, describeWorkloads, workloadFacts } from '../../model/facts/workload.ts';
+import { isActiveAt, type LoggedFault } from '../../record/fault-log.ts';
 import { findObjects } from '../story/conclusion.ts';
-import { effectsOf, type Recording } from '../story/effects/effect.ts';
-import { findUnanswered } from '../story/effects/unanswered.ts';
+import { effectsOf, type Recording } from '../../judge/effects/effect.ts';
+import { findUnanswered } from '../../judge/effects/unanswered.ts';
 import { describeObstacle } from '../story/explainers/blocked.ts';
 import { describeFault } from '../story/explainers/fault-kinds.ts';
-import { findBlockers, findRequestBlocker } from '../story/find-blockers.ts';
+import { findBlockers, findRequestBlocker } from '../../judge/find-blockers.ts';
 import { statusesOf, statusHeading, type Subjects } from '../story/status.ts';
 import { type Story, wasBlocked } from '../story/story.ts';
-import { problemsOf, type Problem } from '../diagnosis/problem.ts';
-import type { Blocker } from '../story/blocker.ts';
+import { problemsOf, type Problem } from '../../judge/diagnosis/problem.ts';
+import type { Blocker } from '../../judge/effects/blocker.ts';
 import {
   isAlive,
   isLasting,
   type Application,
   type Workload,
   wantedOf,
-} from '../view/application.ts';
-import { parseRef } from '../view/catalog.ts';
-import { describeOutages } from '../view/infrastructure.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+} from '../../model/application.ts';
+import { parseRef } from '../../model/catalog.ts';
+import { describeOutages } from '../../model/infrastructure.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
 import type { Mechanism } from './mechanism.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { keepsDesiredState } from '../story/attribution/work.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import { keepsDesiredState } from '../../judge/attribution/work.ts';
 
 const texts = defineTexts('outcome', {
   outside: "Kubernetes doesn't manage this machine, and can't repair it.",

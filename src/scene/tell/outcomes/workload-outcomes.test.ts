@@ -1,7 +1,7 @@
 // What a workload's row predicts, on literals. test/facts checks that its predictions come true.
 import { expect, it } from 'vitest';
-import { crashing, ownedBy, withWeb } from '../diagnosis/testing/literal-cluster.ts';
-import type { Workload } from '../view/application.ts';
+import { crashing, ownedBy, withWeb } from '../../judge/diagnosis/testing/literal-cluster.ts';
+import type { Workload } from '../../model/application.ts';
 import { explainOutage } from './workload-outcomes.ts';
 
 const web = (parts = {}) => withWeb(parts).controlPlane(3);

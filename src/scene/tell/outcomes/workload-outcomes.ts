@@ -1,21 +1,21 @@
 // The workloads that are or were down, or have lost data: why, and which line would help. A row
 // predicts only what the facts prove: a countdown needs a running timer, and "until w2 returns" a
 // reason why no other node can take the pod.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { podVerdict } from '../facts/verdicts.ts';
-import { factsOf } from '../facts/facts.ts';
-import { recordOf, workloadFacts } from '../facts/workload.ts';
-import { shortList, shortMachine } from '../history/names.ts';
-import { distinctName } from '../diagnosis/place-words.ts';
+import { podVerdict } from '../../model/facts/verdicts.ts';
+import { factsOf } from '../../model/facts/facts.ts';
+import { recordOf, workloadFacts } from '../../model/facts/workload.ts';
+import { shortList, shortMachine } from '../../record/names.ts';
+import { distinctName } from '../../judge/diagnosis/place-words.ts';
 import { addedAnnotation } from '#api/add-ons/added.ts';
-import { lengthOf, type Interval } from '../history/request-counts.ts';
-import type { Snapshot } from '../view/snapshot.ts';
-import { adviseOnPods, type Advice } from '../settings/advice.ts';
+import { lengthOf, type Interval } from '../../record/request-counts.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
+import { adviseOnPods, type Advice } from '../../judge/settings/advice.ts';
 import { adviseVolume, hasLostData, keepsDataOnNode, mayLoseData } from './lost-data.ts';
-import { ofPinnedPod } from '../settings/lost-node.ts';
-import type { Setting } from '../settings/setting.ts';
-import { findDowntime, type DowntimeSources } from '../timeline/downtime.ts';
+import { ofPinnedPod } from '../../judge/settings/lost-node.ts';
+import type { Setting } from '../../judge/settings/setting.ts';
+import { findDowntime, type DowntimeSources } from '../../judge/availability/downtime.ts';
 import {
   hasEnded,
   isAlive,
@@ -24,8 +24,8 @@ import {
   isRouter,
   type Application,
   type Workload,
-} from '../view/application.ts';
-import type { Entry, Ref } from '../view/catalog.ts';
+} from '../../model/application.ts';
+import type { Entry, Ref } from '../../model/catalog.ts';
 import type { FaultSources } from './outcome.ts';
 
 const texts = defineTexts('workload-outcome', {

@@ -1,5 +1,5 @@
 // The beats of a story, as labeled on its progress bar.
-import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
+import { defineTexts, verbatim, type Sentence } from '#text/text.ts';
 
 const titles = defineTexts('beat', {
   command: 'Command',

@@ -1,13 +1,13 @@
 // A pod's birth, in three beats: a controller creates it, the scheduler places it, and a kubelet sets
 // it up. Each beat rests on its own effects, so a pod that stays Pending has only the first.
-import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
-import { compareBytes } from '#api/meta/go-text.ts';
-import { sameJson } from '#api/meta/equality.ts';
-import { shortList, shortMachine } from '../history/names.ts';
-import { isSystemNamespace } from '../view/application.ts';
-import { parseRef, type Ref } from '../view/catalog.ts';
-import { messageLabels } from '../view/message-kinds.ts';
-import { hasType, isAction, versionsOf, type Effect } from './effects/effect.ts';
+import { defineTexts, verbatim, type Sentence } from '#text/text.ts';
+import { compareBytes } from '#lang/go/go-text.ts';
+import { sameJson } from '#lib/equality.ts';
+import { shortList, shortMachine } from '../../record/names.ts';
+import { isSystemNamespace } from '../../model/application.ts';
+import { parseRef, type Ref } from '../../model/catalog.ts';
+import { messageLabels } from '../../record/message-kinds.ts';
+import { hasType, isAction, versionsOf, type Effect } from '../../judge/effects/effect.ts';
 import { nameOf, objectsOf } from './explainer.ts';
 import { isBinding } from './explainers/scheduling.ts';
 import { watchOfPod } from './explainers/pod-start.ts';

@@ -1,13 +1,13 @@
 // The summary's tree of causes: a row for each actor and action, below the row that caused it.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
-import type { Ref } from '../view/catalog.ts';
-import type { SummaryRow } from '../closeups/summary.ts';
-import { hasType, type Effect } from './effects/effect.ts';
+import type { Ref } from '../../model/catalog.ts';
+import type { SummaryRow } from '../../model/closeups/summary.ts';
+import { hasType, type Effect } from '../../judge/effects/effect.ts';
 import { nameOf, type SummaryEntry } from './explainer.ts';
 import type { Siblings } from './outline.ts';
-import { listByRank, type Mention } from '../view/subject.ts';
+import { listByRank, type Mention } from '../../model/subject.ts';
 
 const texts = defineTexts('did', {
   create: 'Created {{names, pods}}',

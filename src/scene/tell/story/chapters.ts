@@ -1,7 +1,7 @@
 // Tells an input in a few chapters, each with one actor and one sentence. The playback and Activity
 // share this list. A step opens a chapter if its kind is news, and otherwise joins the one that has it.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { Setting } from '../settings/setting.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { Setting } from '../../judge/settings/setting.ts';
 import { atOnceMs, hopsOf, restMs, type Detail, type Hop, type StagedBeat } from './hops.ts';
 import { chapterKindOf as kindOf } from './step-kinds.ts';
 import type { BirthBeat, Burst, ElementId, NumberedStep } from './story.ts';

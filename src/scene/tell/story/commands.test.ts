@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Commands } from './commands.ts';
-import type { Effect } from './effects/effect.ts';
+import type { Effect } from '../../judge/effects/effect.ts';
 
 const effect = (actor: string, data: object) => ({ actor, data }) as Effect;
 const read = () => effect('user', { type: 'answer' });

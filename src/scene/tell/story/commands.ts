@@ -1,6 +1,6 @@
 // Splits the effects of a line such as `a; b && c` by command, so that each command is credited
 // with its own requests, output and exit code. A pipeline or a loop is one command.
-import type { Effect } from './effects/effect.ts';
+import type { Effect } from '../../judge/effects/effect.ts';
 
 export interface LineCommand {
   /** How many earlier commands used the cluster. A fault's story has one command. */

@@ -1,55 +1,62 @@
 // Stage 4 of a story: where its objects stand, open problems, and one thing to try next.
-import { joinSentences } from '#actions/formats.ts';
-import { defineText, defineTexts, type Sentence } from '#actions/text.ts';
+import { joinSentences } from '#text/formats.ts';
+import { defineText, defineTexts, type Sentence } from '#text/text.ts';
 import { isReady } from '#api/core/pod-state.ts';
-import { sameJson } from '#api/meta/equality.ts';
-import { parseRef, refOf, type Ref } from '../view/catalog.ts';
-import { isUntrackedWrite } from '../view/request.ts';
-import type { SummaryModel, SummaryRow } from '../closeups/summary.ts';
-import type { TracedEvent } from '../history/describe-event.ts';
-import { isolates, sidesOf } from '../history/network-rules.ts';
-import { findProblems } from '../diagnosis/find-problems.ts';
-import { type Problem, problemsOf } from '../diagnosis/problem.ts';
+import { sameJson } from '#lib/equality.ts';
+import { parseRef, refOf, type Ref } from '../../model/catalog.ts';
+import { isUntrackedWrite } from '../../record/request.ts';
+import type { SummaryModel, SummaryRow } from '../../model/closeups/summary.ts';
+import type { TracedEvent } from '../../record/describe-event.ts';
+import { isolates, sidesOf } from '../../record/network-rules.ts';
+import { findProblems } from '../../judge/diagnosis/find-problems.ts';
+import { type Problem, problemsOf } from '../../judge/diagnosis/problem.ts';
 import {
   effectsOf,
   isHelmRecord,
   machinesNamedBy,
   versionsOf,
   type Effect,
-} from './effects/effect.ts';
-import { hasLateWrite } from './effects/unanswered.ts';
+} from '../../judge/effects/effect.ts';
+import { hasLateWrite } from '../../judge/effects/unanswered.ts';
 import { justBefore, nameOf, objectsOf, type Draft, type StoryContext } from './explainer.ts';
-import { shortList, shortMachine } from '../history/names.ts';
+import { shortList, shortMachine } from '../../record/names.ts';
 import { type Story, type StoryStep, objectElementId, wasBlocked } from './story.ts';
-import type { Offer } from '../view/offer.ts';
+import type { Offer } from '../../model/offer.ts';
 
 import type { Command } from '#actions/command.ts';
-import type { Snapshot } from '../view/snapshot.ts';
-import { kindAndName } from '../closeups/match/objects.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
+import { kindAndName } from '../../model/closeups/match/objects.ts';
 import { mergeResults, refsIn } from './explainers/read-result.ts';
-import { fitLines, maxRows, shorten } from '../closeups/annotated.ts';
-import type { Subject } from '../closeups/close-up.ts';
-import { withoutUsual } from '../closeups/usual-values.ts';
+import { fitLines, maxRows, shorten } from '../../model/closeups/annotated.ts';
+import type { Subject } from '../../model/closeups/close-up.ts';
+import { withoutUsual } from '../../model/closeups/usual-values.ts';
 import { paginate, sectionsOf } from './reference/sections.ts';
 import { drawsSubject } from './picture.ts';
 import { nameOfView, subjectOf } from './views.ts';
 import { elementIdOf } from './step.ts';
 import { stateOf } from './states/states.ts';
-import { errorOf, failureCodeOf, hasEnded, hasFailed, outputOf, wasStopped } from './printed.ts';
+import {
+  errorOf,
+  failureCodeOf,
+  hasEnded,
+  hasFailed,
+  outputOf,
+  wasStopped,
+} from '../../judge/effects/printed.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { isUsersPod } from '../closeups/match/nodes.ts';
-import { keepsDesiredState } from './attribution/work.ts';
-import { needsRepair, type Blocker } from './blocker.ts';
+import { isUsersPod } from '../../model/closeups/match/nodes.ts';
+import { keepsDesiredState } from '../../judge/attribution/work.ts';
+import { needsRepair, type Blocker } from '../../judge/effects/blocker.ts';
 import { describeObstacle } from './explainers/blocked.ts';
-import { findBlockers } from './find-blockers.ts';
+import { findBlockers } from '../../judge/find-blockers.ts';
 import { errorResult, waitingResult, requestResult } from './result.ts';
 import { statusesOf, statusHeading, type StoredObject, type Subjects } from './status.ts';
-import { factsOf } from '../facts/facts.ts';
-import { describeNodes } from '../facts/node.ts';
-import type { Application } from '../view/application.ts';
-import { isOptionalKind } from '../view/missing-crd.ts';
-import { healthOf } from '../apps/cards.ts';
-import { findOpenProbe } from '../diagnosis/probes.ts';
+import { factsOf } from '../../model/facts/facts.ts';
+import { describeNodes } from '../../model/facts/node.ts';
+import type { Application } from '../../model/application.ts';
+import { isOptionalKind } from '../../model/missing-crd.ts';
+import { healthOf } from '../../model/apps/cards.ts';
+import { findOpenProbe } from '../../judge/diagnosis/probes.ts';
 
 const texts = defineTexts('end', {
   failed: 'The command ended with exit code {{code}}.',

@@ -1,6 +1,6 @@
 // Predefined failure scenarios. Each has a run that sets everything up, and the commands that cause
 // the fault. Leaders are looked up in the scene when the fault begins.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import {
   defaultEpochMs,
   protocolVersion,
@@ -9,8 +9,8 @@ import {
   type Run,
 } from '#actions/run.ts';
 import type { Command } from '#actions/command.ts';
-import type { Sentence } from '../history/sentences.ts';
-import type { SceneRecord } from '../history/records.ts';
+import type { Sentence } from '../../record/sentences.ts';
+import type { SceneRecord } from '../../record/records.ts';
 import { followersOf, leaderOf, type LeaderProgram } from './leaders.ts';
 
 const disasterTexts = defineTexts('disaster', {

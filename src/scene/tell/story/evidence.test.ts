@@ -3,11 +3,11 @@
 import { expect, it } from 'vitest';
 import { createRandom } from '#kernel/random.ts';
 import { seedsFrom } from '#test/testing/seeds.ts';
-import type { Workbench } from '../apps/testing/workbench.ts';
-import type { ProcessRecord } from '../history/records.ts';
-import type { Stop } from '../view/observations.ts';
+import type { Workbench } from '../../draw/apps/testing/workbench.ts';
+import type { ProcessRecord } from '../../record/records.ts';
+import type { Stop } from '../../model/observations.ts';
 import { openShop } from './testing/coverage.ts';
-import { describeLost } from '../diagnosis/lost-requests.ts';
+import { describeLost } from '../../judge/diagnosis/lost-requests.ts';
 import { parseAction } from './testing/play.ts';
 import { say } from './testing/words.ts';
 

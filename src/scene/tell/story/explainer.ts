@@ -1,23 +1,23 @@
 // An explainer covers one Kubernetes mechanism: which effects belong to it, and how to narrate
 // them. See CONTRIBUTING.md for how to add one.
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
-import { kubectl } from '../diagnosis/problem.ts';
-import { parseRef, type Ref } from '../view/catalog.ts';
-import { matchModel } from '../closeups/match/match.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import { kubectl } from '../../judge/diagnosis/problem.ts';
+import { parseRef, type Ref } from '../../model/catalog.ts';
+import { matchModel } from '../../model/closeups/match/match.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
 import type { Beat } from './beats.ts';
-import { effectsOf, type Effect, type EffectType } from './effects/effect.ts';
-import { shortPod, spokenName } from '../history/names.ts';
+import { effectsOf, type Effect, type EffectType } from '../../judge/effects/effect.ts';
+import { shortPod, spokenName } from '../../record/names.ts';
 import type { StepKind } from './step-kinds.ts';
 import type { View } from './views.ts';
 import type { Arrow, ElementId } from './story.ts';
-import type { Offer } from '../view/offer.ts';
-import { listByRank, type Named } from '../view/subject.ts';
-import { kindAndName } from '../closeups/match/objects.ts';
-import { sourceOfPod, type Setting, type Source } from '../settings/setting.ts';
+import type { Offer } from '../../model/offer.ts';
+import { listByRank, type Named } from '../../model/subject.ts';
+import { kindAndName } from '../../model/closeups/match/objects.ts';
+import { sourceOfPod, type Setting, type Source } from '../../judge/settings/setting.ts';
 
 /** A point in the run. Without `event`, it is the end of that instant. */
 export interface Instant {

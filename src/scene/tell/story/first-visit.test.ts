@@ -6,8 +6,8 @@ import type { Command } from '#actions/command.ts';
 import type { Opening } from '#session/run/opening.ts';
 import { seedsFrom } from '#test/testing/seeds.ts';
 import { ownFaults } from '#ui/panels/story/own-faults.ts';
-import { Workbench } from '../apps/testing/workbench.ts';
-import { shortMachine } from '../history/names.ts';
+import { Workbench } from '../../draw/apps/testing/workbench.ts';
+import { shortMachine } from '../../record/names.ts';
 import { Witness } from './testing/false-claims.ts';
 
 const { run } = JSON.parse(readFileSync('src/ui/generated/openings/shop.json', 'utf8')) as Opening;

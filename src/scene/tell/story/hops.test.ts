@@ -1,6 +1,6 @@
 // Tests what slow motion plays, and its chapters, on literal bursts.
 import { describe, expect, it } from 'vitest';
-import { verbatim } from '#actions/text.ts';
+import { verbatim } from '#text/text.ts';
 import { hopsOf, type Detail } from './hops.ts';
 import type { StepKind } from './step-kinds.ts';
 import type { Burst, NumberedStep, Wave } from './story.ts';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { menuEntries } from '#actions/actions.ts';
 import type { Command } from '#actions/command.ts';
-import { Workbench } from '../apps/testing/workbench.ts';
+import { Workbench } from '../../draw/apps/testing/workbench.ts';
 import { findDisagreements } from './testing/disagreements.ts';
 import { parseAction } from './testing/play.ts';
 import { say } from './testing/words.ts';

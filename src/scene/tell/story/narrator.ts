@@ -1,15 +1,15 @@
 // Runs the stages of one story: effects, outline, explainers, summary. It runs only when the story
 // is requested, and its result depends only on the run, not on when or how often it's requested.
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { EventId } from '#kernel/host.ts';
-import { isSystemNamespace } from '../view/application.ts';
-import { parseRef, type Ref } from '../view/catalog.ts';
+import { isSystemNamespace } from '../../model/application.ts';
+import { parseRef, type Ref } from '../../model/catalog.ts';
 import { Births } from './births.ts';
 import { CauseTree } from './cause-tree.ts';
 import { Commands, isClientSide, type LineCommand } from './commands.ts';
-import { needsRepair, type Blocker } from './blocker.ts';
-import { findBlockers, findRequestBlocker } from './find-blockers.ts';
+import { needsRepair, type Blocker } from '../../judge/effects/blocker.ts';
+import { findBlockers, findRequestBlocker } from '../../judge/find-blockers.ts';
 import {
   withCurrentOffers,
   hasSucceeded,
@@ -18,7 +18,7 @@ import {
   titleOf,
   type Conclusion,
 } from './conclusion.ts';
-import { longestStoryMs } from './effects/effect-log.ts';
+import { longestStoryMs } from '../../judge/effects/effect-log.ts';
 import {
   createsWorkload,
   effectsOf,
@@ -26,8 +26,8 @@ import {
   reopensStory,
   type Effect,
   type Recording,
-} from './effects/effect.ts';
-import { findUnanswered } from './effects/unanswered.ts';
+} from '../../judge/effects/effect.ts';
+import { findUnanswered } from '../../judge/effects/unanswered.ts';
 import { lastOf, type Draft, type Explainer, type StoryContext } from './explainer.ts';
 import { anyChange } from './explainers/any-change.ts';
 import { blocked } from './explainers/blocked.ts';
@@ -47,12 +47,12 @@ import { StepList, type ToldStep } from './step-list.ts';
 import { type Burst, type Story, wasBlocked } from './story.ts';
 import { StoryEffects, type ResumeSources } from './story-effects.ts';
 import { wavesOf } from './waves.ts';
-import { isUsersPod } from '../closeups/match/nodes.ts';
-import { failureDelayMs } from './effects/traffic-watch.ts';
-import type { Sentence } from '#actions/text.ts';
+import { isUsersPod } from '../../model/closeups/match/nodes.ts';
+import { failureDelayMs } from '../../judge/effects/traffic-watch.ts';
+import type { Sentence } from '#text/text.ts';
 import { Workloads } from './workloads.ts';
-import { inDemoShop } from '../view/subject.ts';
-import { withoutRepeats } from '../settings/setting.ts';
+import { inDemoShop } from '../../model/subject.ts';
+import { withoutRepeats } from '../../judge/settings/setting.ts';
 
 export interface NarratorSources extends ResumeSources {
   readonly explainers: readonly Explainer[];

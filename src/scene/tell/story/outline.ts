@@ -1,8 +1,8 @@
 // Stage 2 of a story: splits effects into bursts, and each burst into groups of siblings.
 import { isClientSide, type Commands, type LineCommand } from './commands.ts';
-import type { Effect } from './effects/effect.ts';
+import type { Effect } from '../../judge/effects/effect.ts';
 import { isFollowed, lastOf, type Explainer, type Group, type StoryContext } from './explainer.ts';
-import { usersFirst } from '../view/subject.ts';
+import { usersFirst } from '../../model/subject.ts';
 
 /** A burst ends at a pause this long, so the player never runs ahead across a timer. */
 export const pauseMs = 250;

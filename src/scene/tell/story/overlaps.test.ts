@@ -1,10 +1,10 @@
 // Tests that, of several overlapping inputs, only the one that caused a timeout tells it.
 import { expect, it } from 'vitest';
 import { newRun, shopRun } from '#session/run/opening.ts';
-import { Workbench } from '../apps/testing/workbench.ts';
+import { Workbench } from '../../draw/apps/testing/workbench.ts';
 import { parseAction } from './testing/play.ts';
 import { say } from './testing/words.ts';
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 
 const failsChecks = (machine: string) => new RegExp(`(stops using|checks fail on) .*${machine}`);
 

@@ -1,24 +1,24 @@
 // Tests the small functions that stories are made of, on literals.
 import { describe, expect, it } from 'vitest';
-import { verbatim } from '#actions/text.ts';
+import { verbatim } from '#text/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import type { SceneRecord } from '../history/records.ts';
+import type { SceneRecord } from '../../record/records.ts';
 import { beatTitle } from './beats.ts';
 import { disasters } from './disasters.ts';
-import type { Effect } from './effects/effect.ts';
-import { Silences } from './attribution/silences.ts';
-import { failureDelayMs, TrafficWatch } from './effects/traffic-watch.ts';
-import { Suspects } from './attribution/suspects.ts';
+import type { Effect } from '../../judge/effects/effect.ts';
+import { Silences } from '../../judge/attribution/silences.ts';
+import { failureDelayMs, TrafficWatch } from '../../judge/effects/traffic-watch.ts';
+import { Suspects } from '../../judge/attribution/suspects.ts';
 import { offerKubectl } from './explainer.ts';
 import { followersOf, leaderOf } from './leaders.ts';
-import { shortAddress, shortImage, shortList, shortMachine, shortPod } from '../history/names.ts';
+import { shortAddress, shortImage, shortList, shortMachine, shortPod } from '../../record/names.ts';
 import { patienceMs } from './pending.ts';
-import { errorOf, failureCodeOf, outputOf } from './printed.ts';
-import { isWrite, namesField, type Received, type Request } from '../view/request.ts';
+import { errorOf, failureCodeOf, outputOf } from '../../judge/effects/printed.ts';
+import { isWrite, namesField, type Received, type Request } from '../../record/request.ts';
 import { Stories } from './stories.ts';
 import { say } from './testing/words.ts';
-import { FaultLog } from '../history/fault-log.ts';
-import { Writers } from './attribution/writers.ts';
+import { FaultLog } from '../../record/fault-log.ts';
+import { Writers } from '../../judge/attribution/writers.ts';
 
 const effect = (data: object, fields: object = {}) =>
   ({ event: 1, atMs: 0, actor: 'user', place: { machine: 'w1' }, data, ...fields }) as Effect;

@@ -2,7 +2,7 @@
 import { isReady, isTerminal } from '#api/core/pod-state.ts';
 import type { Pod, Probe } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { valueAt } from '../view/relations.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** A container may crash just after becoming ready. */
 const settledSeconds = 3;

@@ -1,9 +1,9 @@
 // Checks that a picture draws what its sentence is about, before a step gets that picture.
-import type { Sentence } from '#actions/text.ts';
-import { closeUpOf, type Subject } from '../closeups/close-up.ts';
-import { spokenName } from '../history/names.ts';
-import { parseRef, type Ref } from '../view/catalog.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import type { Sentence } from '#text/text.ts';
+import { closeUpOf, type Subject } from '../../model/closeups/close-up.ts';
+import { spokenName } from '../../record/names.ts';
+import { parseRef, type Ref } from '../../model/catalog.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
 import { nameOf } from './explainer.ts';
 
 const wordsIn = (text: string): readonly string[] => text.split(/[^\w-]+/);

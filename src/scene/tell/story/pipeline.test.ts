@@ -1,18 +1,18 @@
 // Tests the stages of a story with handwritten effects.
 import { describe, expect, it } from 'vitest';
-import { verbatim } from '#actions/text.ts';
+import { verbatim } from '#text/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { TraceEvent } from '#kernel/world.ts';
-import type { Effect, Write } from './effects/effect.ts';
-import { Silences } from './attribution/silences.ts';
+import type { Effect, Write } from '../../judge/effects/effect.ts';
+import { Silences } from '../../judge/attribution/silences.ts';
 import { defineExplainer, objectsOf, type Explainer } from './explainer.ts';
 import { explainers } from './explainers/explainers.ts';
 import { Narrator } from './narrator.ts';
 import { findBurst } from './outline.ts';
 import { patienceMs } from './pending.ts';
 import { say } from './testing/words.ts';
-import { FaultLog } from '../history/fault-log.ts';
-import { Suspects } from './attribution/suspects.ts';
+import { FaultLog } from '../../record/fault-log.ts';
+import { Suspects } from '../../judge/attribution/suspects.ts';
 
 const place = { machine: 'm1', process: 'operator' };
 const traced = (id: number, machine: string, data: object) =>

@@ -1,15 +1,15 @@
 // How a command itself ended, in about three words. That is history, so a story stores it. What its
 // objects are doing now is computed for each moment (`../outcomes/badge.ts`).
-import { defineTexts } from '#actions/text.ts';
-import { isUntrackedWrite } from '../view/request.ts';
-import { shortList, shortMachine } from '../history/names.ts';
-import type { Blocker } from './blocker.ts';
-import { effectsOf, isHelmRecord } from './effects/effect.ts';
-import type { Effect } from './effects/effect.ts';
-import { hasLateWrite } from './effects/unanswered.ts';
+import { defineTexts } from '#text/text.ts';
+import { isUntrackedWrite } from '../../record/request.ts';
+import { shortList, shortMachine } from '../../record/names.ts';
+import type { Blocker } from '../../judge/effects/blocker.ts';
+import { effectsOf, isHelmRecord } from '../../judge/effects/effect.ts';
+import type { Effect } from '../../judge/effects/effect.ts';
+import { hasLateWrite } from '../../judge/effects/unanswered.ts';
 import type { StoryContext } from './explainer.ts';
 import type { Result } from './story.ts';
-import { wasStopped } from './printed.ts';
+import { wasStopped } from '../../judge/effects/printed.ts';
 
 const texts = defineTexts('title.result', {
   rejected: 'Rejected',

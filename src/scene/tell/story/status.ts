@@ -1,24 +1,24 @@
 // The heading of a summary after a write or a fault: the stored status of its objects. It doesn't
 // judge. What is wrong, and why, is for the problem list to say.
-import { joinSentences } from '#actions/formats.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { joinSentences } from '#text/formats.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { isReady, isTerminating } from '#api/core/pod-state.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { ascending } from '#api/meta/order.ts';
-import { valueAt } from '../view/relations.ts';
+import { ascending } from '#lib/order.ts';
 import type { Job } from '#api/generated/batch-v1.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
-import { kindAndName } from '../closeups/match/objects.ts';
-import { podTile } from '../closeups/pod-tile.ts';
-import { shortList, shortMachine } from '../history/names.ts';
-import { parseRef, type Ref } from '../view/catalog.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import { kindAndName } from '../../model/closeups/match/objects.ts';
+import { podTile } from '../../model/closeups/pod-tile.ts';
+import { shortList, shortMachine } from '../../record/names.ts';
+import { parseRef, type Ref } from '../../model/catalog.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
 import { nameOf } from './explainer.ts';
 import { stateOf } from './states/states.ts';
-import { usersFirst } from '../view/subject.ts';
-import { describeWorkloads, workloadFacts } from '../facts/workload.ts';
-import { isLasting } from '../view/application.ts';
-import { append } from '#api/meta/collections.ts';
+import { usersFirst } from '../../model/subject.ts';
+import { describeWorkloads, workloadFacts } from '../../model/facts/workload.ts';
+import { isLasting } from '../../model/application.ts';
+import { append } from '#lib/collections.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('end.status', {
   off: { one: '{{off}} is powered off.', other: '{{off, and}} are powered off.' },

@@ -1,6 +1,6 @@
 // Puts a story's steps in the order of their causes, and folds the usual flow of a creation into one step, so that
 // the story leads with what is particular to its input.
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { NumberedStep, StoryStep } from './story.ts';
 

@@ -1,9 +1,9 @@
 // Fills in an explainer's draft with the defaults for that type of step: highlights and arrows.
-import { verbatim, type Sentence } from '#actions/text.ts';
-import { parseRef, type Ref } from '../view/catalog.ts';
-import { messageLabels } from '../view/message-kinds.ts';
-import { effectsOf, hasType, type Effect } from './effects/effect.ts';
-import { programOf } from './effects/read-effect.ts';
+import { verbatim, type Sentence } from '#text/text.ts';
+import { parseRef, type Ref } from '../../model/catalog.ts';
+import { messageLabels } from '../../record/message-kinds.ts';
+import { effectsOf, hasType, type Effect } from '../../judge/effects/effect.ts';
+import { programOf } from '../../judge/effects/read-effect.ts';
 import {
   lastOf,
   nameOf,

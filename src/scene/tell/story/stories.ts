@@ -1,10 +1,10 @@
 // The stories of a run. Effects are always recorded, but a story is only narrated on demand.
 import type { EventId } from '#kernel/host.ts';
-import { callOf, type Call } from '../causes/call.ts';
-import type { TraceStore } from '../history/trace-store.ts';
-import type { EffectLog } from './effects/effect-log.ts';
-import type { Recording } from './effects/effect.ts';
-import { findUnanswered } from './effects/unanswered.ts';
+import { callOf, type Call } from '../../model/causes/call.ts';
+import type { TraceStore } from '../../record/trace-store.ts';
+import type { EffectLog } from '../../judge/effects/effect-log.ts';
+import type { Recording } from '../../judge/effects/effect.ts';
+import { findUnanswered } from '../../judge/effects/unanswered.ts';
 import type { StoryContext } from './explainer.ts';
 import narration from './narration.deferred.ts';
 import type { Narrator, NarratorSources } from './narrator.ts';

@@ -1,11 +1,17 @@
 // A repair's story also tells what the inputs that had been waiting for it go on to do. It only
 // quotes their effects, which keep their owners.
-import { needsRepair, type Blocker } from './blocker.ts';
+import { needsRepair, type Blocker } from '../../judge/effects/blocker.ts';
 import { isClientSide } from './commands.ts';
-import { bootMsOf, effectsOf, hasType, type Effect, type Recording } from './effects/effect.ts';
-import { asRequestOutcome, commandNameOf, findUnanswered } from './effects/unanswered.ts';
+import {
+  bootMsOf,
+  effectsOf,
+  hasType,
+  type Effect,
+  type Recording,
+} from '../../judge/effects/effect.ts';
+import { asRequestOutcome, commandNameOf, findUnanswered } from '../../judge/effects/unanswered.ts';
 import { justBefore, type StoryContext } from './explainer.ts';
-import { findBlockers, findRequestBlocker, isAbout } from './find-blockers.ts';
+import { findBlockers, findRequestBlocker, isAbout } from '../../judge/find-blockers.ts';
 
 export interface ResumeSources extends Pick<StoryContext, 'at'> {
   /** The inputs that may have been waiting, if this one is a repair. */

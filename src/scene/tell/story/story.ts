@@ -1,15 +1,15 @@
 // The types for everything that the page narrates: a command's path through the cluster, a fault
 // and its consequences, or a lesson's scene.
-import type { Blocker } from './blocker.ts';
-import type { Ref } from '../view/catalog.ts';
-import type { SummaryModel } from '../closeups/summary.ts';
-import type { Offer } from '../view/offer.ts';
-import type { Sentence } from '../history/sentences.ts';
+import type { Blocker } from '../../judge/effects/blocker.ts';
+import type { Ref } from '../../model/catalog.ts';
+import type { SummaryModel } from '../../model/closeups/summary.ts';
+import type { Offer } from '../../model/offer.ts';
+import type { Sentence } from '../../record/sentences.ts';
 import type { EventId } from '#kernel/host.ts';
-import type { Subject } from '../closeups/close-up.ts';
-import type { Setting } from '../settings/setting.ts';
+import type { Subject } from '../../model/closeups/close-up.ts';
+import type { Setting } from '../../judge/settings/setting.ts';
 import type { StepKind } from './step-kinds.ts';
-import type { PodRecord } from '../history/records.ts';
+import type { PodRecord } from '../../record/records.ts';
 
 /**
  * An element of the picture that a step refers to: `machine:w2-k8s`, `part:m-k8s/kube-scheduler` (a

@@ -7,12 +7,12 @@ import type { NatService } from '#kernel/host.ts';
 import type { Place } from '#kernel/world.ts';
 import { parseAddress } from '#wire/address.ts';
 import type { CallFailure } from '#wire/call-failure.ts';
-import { effectsOf, type Effect, type Recording } from './effects/effect.ts';
-import { enforcesPolicies } from '../view/add-ons.ts';
-import { isAlive, type Application } from '../view/application.ts';
-import type { Entry, Ref } from '../view/catalog.ts';
-import { callOf, type Call } from '../causes/call.ts';
-import { findBlockedService } from '../causes/policy-check.ts';
+import { effectsOf, type Effect, type Recording } from '../../judge/effects/effect.ts';
+import { enforcesPolicies } from '../../model/add-ons.ts';
+import { isAlive, type Application } from '../../model/application.ts';
+import type { Entry, Ref } from '../../model/catalog.ts';
+import { callOf, type Call } from '../../model/causes/call.ts';
+import { findBlockedService } from '../../model/causes/policy-check.ts';
 
 export interface PodOnPath {
   readonly namespace: string;

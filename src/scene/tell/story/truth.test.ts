@@ -2,8 +2,8 @@
 // seeds.
 import { expect, it } from 'vitest';
 import { newRun } from '#session/run/opening.ts';
-import { application } from '../apps/testing/mistakes.ts';
-import { Workbench } from '../apps/testing/workbench.ts';
+import { application } from '../../draw/apps/testing/mistakes.ts';
+import { Workbench } from '../../draw/apps/testing/workbench.ts';
 import { findFalseClaims } from './testing/false-claims.ts';
 import { say } from './testing/words.ts';
 import { findFalseLiveValues } from './testing/false-live-values.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Effect } from './effects/effect.ts';
+import type { Effect } from '../../judge/effects/effect.ts';
 import { subjectOf, type View } from './views.ts';
 
 const pod = 'Pod/shop/web-1';

@@ -1,8 +1,8 @@
 // An explainer names a view, and the step's record fills in what it draws.
 import type { Pod } from '#api/generated/core-v1.ts';
-import type { Subject } from '../closeups/close-up.ts';
-import { parseRef, type Ref } from '../view/catalog.ts';
-import { hasType, type Effect } from './effects/effect.ts';
+import type { Subject } from '../../model/closeups/close-up.ts';
+import { parseRef, type Ref } from '../../model/catalog.ts';
+import { hasType, type Effect } from '../../judge/effects/effect.ts';
 
 /** The fields in which a subject names its object, or the write to it. */
 type Naming = 'ref' | 'pod' | 'node' | 'key' | 'event' | 'actor';

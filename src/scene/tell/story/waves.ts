@@ -1,10 +1,10 @@
 // Sums up what a burst did to pods. A story explains each mechanism once, but slow motion shows
 // every wave of a rollout.
-import { defineTexts, type Sentence, findSentence, verbatim } from '#actions/text.ts';
+import { defineTexts, type Sentence, findSentence, verbatim } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { podRecord } from '../history/reducers/pods.ts';
-import { ranks, usersFirst } from '../view/subject.ts';
-import { effectsOf, versionsOf, type Effect } from './effects/effect.ts';
+import { podRecord } from '../../record/reducers/pods.ts';
+import { ranks, usersFirst } from '../../model/subject.ts';
+import { effectsOf, versionsOf, type Effect } from '../../judge/effects/effect.ts';
 import { lastOf, objectsOf } from './explainer.ts';
 import { atOnceMs } from './hops.ts';
 import { toStep } from './step.ts';

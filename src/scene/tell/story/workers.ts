@@ -1,7 +1,7 @@
 // Chooses the worker that "Power off a worker" takes down.
-import { podVerdict } from '../facts/verdicts.ts';
-import type { PodRecord, SceneRecord } from '../history/records.ts';
-import { rankRecords, ranks } from '../view/subject.ts';
+import { podVerdict } from '../../model/facts/verdicts.ts';
+import type { PodRecord, SceneRecord } from '../../record/records.ts';
+import { rankRecords, ranks } from '../../model/subject.ts';
 
 /** The user's pods that have no replica on another node. */
 export function lonePods(pods: Iterable<PodRecord>): readonly PodRecord[] {

@@ -1,9 +1,14 @@
 // The workloads that an input created or changed. Its story tells one of them, and offers the others.
-import { sameJson } from '#api/meta/equality.ts';
-import { valueAt } from '../view/relations.ts';
-import { parseRef, type Ref } from '../view/catalog.ts';
-import { templateFields } from '../view/relations.ts';
-import { createsWorkload, endpointChange, hasType, type Effect } from './effects/effect.ts';
+import { sameJson } from '#lib/equality.ts';
+import { parseRef, type Ref } from '../../model/catalog.ts';
+import { templateFields } from '../../model/relations.ts';
+import {
+  createsWorkload,
+  endpointChange,
+  hasType,
+  type Effect,
+} from '../../judge/effects/effect.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 function changesWorkload(effect: Effect): boolean {
   if (effect.actor !== 'user' || !hasType(effect, 'write')) return false;

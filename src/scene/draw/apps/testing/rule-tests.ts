@@ -1,14 +1,14 @@
 // What the rules must find in each situation. problems.test.ts runs these tests.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { catalogOf } from '#actions/catalogs.ts';
-import { say } from '../../story/testing/words.ts';
-import type { Application } from '../../view/application.ts';
-import { answerApps } from '../../answer-apps.ts';
-import { parseRef } from '../../view/catalog.ts';
+import { catalogOf } from '#text/catalogs.ts';
+import { say } from '../../../tell/story/testing/words.ts';
+import type { Application } from '../../../model/application.ts';
+import { answerApps } from '../../../answer-apps.ts';
+import { parseRef } from '../../../model/catalog.ts';
 import { deriveGraph } from '../derive-graph.ts';
-import { findProblems } from '../../diagnosis/find-problems.ts';
-import type { Problem } from '../../diagnosis/problem.ts';
-import { findDisagreements } from '../../diagnosis/testing/disagreements.ts';
+import { findProblems } from '../../../judge/diagnosis/find-problems.ts';
+import type { Problem } from '../../../judge/diagnosis/problem.ts';
+import { findDisagreements } from '../../../judge/diagnosis/testing/disagreements.ts';
 import { laterTroubles } from './later-troubles.ts';
 import { mistakes, namespaceOf } from './mistakes.ts';
 import type { SituationName } from './situations.ts';

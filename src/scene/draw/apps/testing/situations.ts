@@ -1,7 +1,7 @@
 // Clusters in which the rules have something to find, or must find nothing.
 import { newRun } from '#session/run/opening.ts';
 import { exampleManifest, ownManifest } from '#test/testing/applications.ts';
-import type { Application } from '../../view/application.ts';
+import type { Application } from '../../../model/application.ts';
 import { laterTroubles } from './later-troubles.ts';
 import { application, mistakes, namespaceOf } from './mistakes.ts';
 import { Workbench } from './workbench.ts';

@@ -8,8 +8,8 @@ import { LiveRun } from '#session/run/live-run.ts';
 import { openCluster } from '#session/run/open-cluster.ts';
 import { newRun, openingMs } from '#session/run/opening.ts';
 import { answer } from '#session/queries/queries.ts';
-import type { Story } from '../../story/story.ts';
-import type { Apps, AppsQuestion } from '../../answer-apps.ts';
+import type { Story } from '../../../tell/story/story.ts';
+import type { Apps, AppsQuestion } from '../../../answer-apps.ts';
 
 const commandLimitMs = 150_000;
 const storyLimitMs = 900_000;

@@ -1,10 +1,10 @@
 // The Labels layer: labels and taints, and how they compare with the selectors that look for them.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { matchesMap, type Labels } from '#api/meta/labels.ts';
-import { shortTaint, blockingTaints } from '../../closeups/match/nodes.ts';
-import { selectorOf } from '../../history/reducers/summary.ts';
-import type { Entry } from '../../view/catalog.ts';
+import { shortTaint, blockingTaints } from '../../../model/closeups/match/nodes.ts';
+import { selectorOf } from '../../../record/reducers/summary.ts';
+import type { Entry } from '../../../model/catalog.ts';
 import { quote, type Fact, type Layer, type LayerView } from '../layer.ts';
 
 const texts = defineTexts('map.labels', {

@@ -1,15 +1,15 @@
 // The Network layer: the addresses of nodes, pods and Services, and the policies that select a pod.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import { appliesTo } from '#api/networking/policy-rules.ts';
-import { policyBoundaryOf } from '../../apps/cards.ts';
-import { targetPortOf } from '../../causes/policy-check.ts';
-import { shortAddress } from '../../history/names.ts';
-import { enforcesPolicies } from '../../view/add-ons.ts';
-import { hasEnded, type Application } from '../../view/application.ts';
-import type { Entry } from '../../view/catalog.ts';
+import { policyBoundaryOf } from '../../../model/apps/cards.ts';
+import { targetPortOf } from '../../../model/causes/policy-check.ts';
+import { shortAddress } from '../../../record/names.ts';
+import { enforcesPolicies } from '../../../model/add-ons.ts';
+import { hasEnded, type Application } from '../../../model/application.ts';
+import type { Entry } from '../../../model/catalog.ts';
 import { quote, type Fact, type Layer } from '../layer.ts';
-import { pathsOfIngress } from '../../view/relations.ts';
+import { pathsOfIngress } from '../../../model/relations.ts';
 
 const texts = defineTexts('map.network', {
   title: 'Network',

@@ -1,5 +1,5 @@
 // The Resources layer: what pods request and use, against what the nodes have.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import {
   amountOf,
   podTotal,
@@ -7,12 +7,12 @@ import {
   type ResourceSpec,
 } from '#api/core/pod-resources.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { hasEnded, type Application } from '../../view/application.ts';
-import type { Entry } from '../../view/catalog.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import { hasEnded, type Application } from '../../../model/application.ts';
+import type { Entry } from '../../../model/catalog.ts';
 import type { Fact, Layer, Segment } from '../layer.ts';
-import { append } from '#api/meta/collections.ts';
-import { sumOf } from '../../history/request-counts.ts';
+import { append } from '#lib/collections.ts';
+import { sumOf } from '../../../record/request-counts.ts';
 
 const texts = defineTexts('map.resources', {
   title: 'Resources',

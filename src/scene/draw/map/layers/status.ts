@@ -1,9 +1,9 @@
 // The Status layer: how each of a pod's containers is doing.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { isSidecar } from '#api/core/pod-resources.ts';
 import type { ContainerStatus } from '#api/generated/core-v1.ts';
 import { quote, type Fact, type Layer } from '../layer.ts';
-import { shortImage } from '../../history/names.ts';
+import { shortImage } from '../../../record/names.ts';
 
 const texts = defineTexts('map.status', {
   title: 'Status',

@@ -1,14 +1,14 @@
 // The Storage layer: each pod's configuration and volumes, and the node that holds their data. It
 // names a Secret, and never reads one.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Volume } from '#api/generated/core-v1.ts';
-import { isBuiltIn } from '../../apps/cards.ts';
-import { disksOf, nodeOfVolume } from '../../apps/disks.ts';
-import { shortMachine } from '../../history/names.ts';
-import type { FolderRecord } from '../../history/records.ts';
-import { isAlive, isOwn, type Application } from '../../view/application.ts';
-import { parseRef } from '../../view/catalog.ts';
-import { referencesOf } from '../../view/relations.ts';
+import { isBuiltIn } from '../../../model/apps/cards.ts';
+import { disksOf, nodeOfVolume } from '../../../model/apps/disks.ts';
+import { shortMachine } from '../../../record/names.ts';
+import type { FolderRecord } from '../../../record/records.ts';
+import { isAlive, isOwn, type Application } from '../../../model/application.ts';
+import { parseRef } from '../../../model/catalog.ts';
+import { referencesOf } from '../../../model/relations.ts';
 import { quote, type Fact, type Layer } from '../layer.ts';
 
 const texts = defineTexts('map.storage', {

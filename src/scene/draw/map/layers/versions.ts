@@ -1,7 +1,7 @@
 // The Versions layer: each node's kubelet, and the images that each pod runs.
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 import { quote, type Layer } from '../layer.ts';
-import { shortImage } from '../../history/names.ts';
+import { shortImage } from '../../../record/names.ts';
 
 export const versions: Layer = {
   title: defineText('map.versions.title', 'Versions')(),

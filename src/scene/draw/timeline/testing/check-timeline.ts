@@ -3,8 +3,8 @@ import { expect } from 'vitest';
 import { Activity } from '#session/playback/activity.ts';
 import type { LiveRun } from '#session/run/live-run.ts';
 import { answer } from '#session/queries/queries.ts';
-import { sumOf } from '../../history/request-counts.ts';
-import type { TimelineQuestion } from '../model.ts';
+import { sumOf } from '../../../record/request-counts.ts';
+import type { TimelineQuestion } from '../../../judge/availability/timeline.ts';
 import type { Second } from './play-experiment.ts';
 import { Outcomes } from '#session/playback/outcomes.ts';
 

@@ -1,7 +1,7 @@
 // Plays an experiment to its end, and keeps the traffic client's own counts.
 import type { LiveRun } from '#session/run/live-run.ts';
-import type { TrafficRecord } from '../../history/records.ts';
-import { checkSetup, playActions } from '../../story/testing/play.ts';
+import type { TrafficRecord } from '../../../record/records.ts';
+import { checkSetup, playActions } from '../../../tell/story/testing/play.ts';
 import { scriptOf, type Experiment } from './experiments.ts';
 
 /** The requests that ended in the second before `atMs`. */

@@ -3,8 +3,8 @@
 import { LiveRun } from '#session/run/live-run.ts';
 import { openCluster } from '#session/run/open-cluster.ts';
 import { newRun, openingMs } from '#session/run/opening.ts';
-import { joinRuns, lengthOf, type Interval } from '../../../history/request-counts.ts';
-import { entryRootOf } from '../../../timeline/costs.ts';
+import { joinRuns, lengthOf, type Interval } from '../../../record/request-counts.ts';
+import { entryRootOf } from '../../../draw/timeline/costs.ts';
 import { effectsOf } from '../../effects/effect.ts';
 import { firstInputMs, type Input, type Sequence } from './sequences.ts';
 

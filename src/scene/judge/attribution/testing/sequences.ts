@@ -3,8 +3,8 @@ import { menuEntries } from '#actions/actions.ts';
 import type { Command } from '#actions/command.ts';
 import { createRandom } from '#kernel/random.ts';
 import type { Random } from '#kernel/host.ts';
-import { parseAction } from '../../testing/play.ts';
-import { say } from '../../testing/words.ts';
+import { parseAction } from '../../../tell/story/testing/play.ts';
+import { say } from '../../../tell/story/testing/words.ts';
 
 export interface Input {
   readonly name: string;

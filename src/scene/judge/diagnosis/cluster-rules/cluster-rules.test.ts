@@ -1,6 +1,6 @@
 // Tests the rules about the cluster itself, and the health line, on literal machines and processes.
 import { describe, expect, it } from 'vitest';
-import { say } from '../../story/testing/words.ts';
+import { say } from '../../../tell/story/testing/words.ts';
 import { diagnose } from '../diagnose.ts';
 import {
   ago,

@@ -1,11 +1,11 @@
 // No pod serves the cluster's DNS Service, so no name can be resolved.
-import { defineTexts } from '#actions/text.ts';
-import { podVerdict } from '../../facts/verdicts.ts';
-import { isOwn, wantedOf } from '../../view/application.ts';
-import { describeOutages } from '../../view/infrastructure.ts';
+import { defineTexts } from '#text/text.ts';
+import { podVerdict } from '../../../model/facts/verdicts.ts';
+import { isOwn, wantedOf } from '../../../model/application.ts';
+import { describeOutages } from '../../../model/infrastructure.ts';
 import type { Rule } from '../problem.ts';
 import { isStarting } from '../shared-findings.ts';
-import { factsOf } from '../../facts/facts.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 import type { Endpoint } from '#api/generated/discovery-v1.ts';
 
 const texts = defineTexts('problem.dns-down', {

@@ -1,8 +1,8 @@
 // etcd has raised an alarm, and rejects writes until someone clears it.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { partOfCluster, type Rule } from '../problem.ts';
 import { withoutWrites } from '../shared-findings.ts';
-import { factsOf } from '../../facts/facts.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 
 const texts = defineTexts('problem.etcd-alarm', {
   title: 'etcd is rejecting writes',

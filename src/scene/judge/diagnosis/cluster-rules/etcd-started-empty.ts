@@ -1,10 +1,10 @@
 // etcd found its data directory empty and began a new cluster, so every object is gone.
-import { defineTexts } from '#actions/text.ts';
-import type { Application } from '../../view/application.ts';
+import { defineTexts } from '#text/text.ts';
+import type { Application } from '../../../model/application.ts';
 import { findUnmounted } from '../component-errors.ts';
 import { partOfCluster, type Rule } from '../problem.ts';
 import { systemWorkloads } from '../shared-findings.ts';
-import { factsOf } from '../../facts/facts.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 
 const texts = defineTexts('problem.etcd-started-empty', {
   title: 'etcd started without its data',

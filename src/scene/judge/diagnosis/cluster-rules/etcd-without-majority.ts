@@ -1,9 +1,9 @@
 // Too few etcd members are running and connected to each other, so nothing can be written.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { partOfCluster, type Rule } from '../problem.ts';
-import { listOf, shortMachine } from '../../history/names.ts';
+import { listOf, shortMachine } from '../../../record/names.ts';
 import { isStarting, withoutWrites } from '../shared-findings.ts';
-import { factsOf } from '../../facts/facts.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 
 const texts = defineTexts('problem.etcd-without-majority', {
   title: 'etcd has lost quorum',

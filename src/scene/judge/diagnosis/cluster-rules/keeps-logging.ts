@@ -1,8 +1,8 @@
 // A component keeps logging the same error, although the cluster has no known fault.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { partOfMachine, type Rule } from '../problem.ts';
 import { hasClusterFault } from '../routes.ts';
-import { factsOf } from '../../facts/facts.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 
 const texts = defineTexts('problem.keeps-logging', {
   title: '{{program, part, The}} on {{machine, machine}} logged an error repeatedly',

@@ -1,8 +1,8 @@
 // The latest kubectl command on a machine failed, although an API server works. An error's wording
 // doesn't say who is at fault: the API server passes on a kubelet's "Unauthorized" as its own.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { partOfMachine, type Rule } from '../problem.ts';
-import { factsOf } from '../../facts/facts.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 
 const texts = defineTexts('problem.kubectl-refused', {
   title: 'A kubectl command on {{machine, machine}} failed',

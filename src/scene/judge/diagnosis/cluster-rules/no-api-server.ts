@@ -1,9 +1,9 @@
 // etcd has quorum, but no API server is working, or the laptop can't reach one.
-import { defineTexts } from '#actions/text.ts';
-import type { Application } from '../../view/application.ts';
+import { defineTexts } from '#text/text.ts';
+import type { Application } from '../../../model/application.ts';
 import { partOfCluster, type Rule } from '../problem.ts';
 import { isStarting, withoutWrites } from '../shared-findings.ts';
-import { factsOf } from '../../facts/facts.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 
 const texts = defineTexts('problem.no-api-server', {
   title: 'No API server is available',

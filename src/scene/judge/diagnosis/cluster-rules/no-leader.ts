@@ -1,11 +1,11 @@
 // The scheduler or the controller manager has no instance that holds its Lease, and no standby to
 // take it.
-import { defineTexts } from '#actions/text.ts';
-import { isAlive, type Workload, wantedOf } from '../../view/application.ts';
+import { defineTexts } from '#text/text.ts';
+import { isAlive, type Workload, wantedOf } from '../../../model/application.ts';
 import { partOfCluster, type Rule } from '../problem.ts';
-import { elected, type ElectedProgram } from '../../closeups/subject.ts';
+import { elected, type ElectedProgram } from '../../../model/closeups/subject.ts';
 import { isStarting, systemWorkloads } from '../shared-findings.ts';
-import { factsOf } from '../../facts/facts.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 
 const texts = defineTexts('problem.no-leader', {
   title: 'No {{program, part}} is active',

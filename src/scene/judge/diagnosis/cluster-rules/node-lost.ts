@@ -1,27 +1,27 @@
 // A node has stopped reporting. The simulation detects this immediately, but the API only after a
 // delay.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { computeStayMs } from '#api/core/tolerations.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { parseTime } from '#api/meta/time.ts';
-import { isUnreachable } from '../../facts/verdicts.ts';
+import { parseTime } from '#lib/time.ts';
+import { isUnreachable } from '../../../model/facts/verdicts.ts';
 import {
   hasEnded,
   isAlive,
   isOwn,
   type Application,
   type Workload,
-} from '../../view/application.ts';
-import type { Entry } from '../../view/catalog.ts';
+} from '../../../model/application.ts';
+import type { Entry } from '../../../model/catalog.ts';
 import { describe, type Finding, type Rule } from '../problem.ts';
-import { listOf, shortMachine } from '../../history/names.ts';
-import { describeOutages, isPowerOff } from '../../view/infrastructure.ts';
+import { listOf, shortMachine } from '../../../record/names.ts';
+import { describeOutages, isPowerOff } from '../../../model/infrastructure.ts';
 import { ofToleration, ofWaitOnNode } from '../../settings/eviction.ts';
-import { factsOf } from '../../facts/facts.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 import { isReady } from '#api/core/pod-state.ts';
-import { recordOf, usersWorkloads } from '../../facts/workload.ts';
-import { describeNodes, stateOfNode } from '../../facts/node.ts';
+import { recordOf, usersWorkloads } from '../../../model/facts/workload.ts';
+import { describeNodes, stateOfNode } from '../../../model/facts/node.ts';
 
 const texts = defineTexts('problem.node-lost', {
   title: '{{name}} isn’t reporting',

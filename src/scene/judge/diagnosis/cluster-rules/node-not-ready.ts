@@ -1,8 +1,8 @@
 // A kubelet reports that its own node cannot run pods, or is low on memory or disk.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import type { Rule } from '../problem.ts';
-import { shortMachine } from '../../history/names.ts';
+import { shortMachine } from '../../../record/names.ts';
 
 const texts = defineTexts('problem.node-not-ready', {
   title: '{{name}} is NotReady',

@@ -1,11 +1,11 @@
 // An outage that no other rule has identified as a cause. The cluster may be more fragile.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { type Application, isOwn } from '../../view/application.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { type Application, isOwn } from '../../../model/application.ts';
 import { partOfMachine, type Rule } from '../problem.ts';
-import type { Subject } from '../../closeups/close-up.ts';
-import { jobOf } from '../../history/well-known.ts';
-import type { Outage } from '../../view/infrastructure.ts';
-import { factsOf } from '../../facts/facts.ts';
+import type { Subject } from '../../../model/closeups/close-up.ts';
+import { jobOf } from '../../../record/well-known.ts';
+import type { Outage } from '../../../model/infrastructure.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 
 const texts = defineTexts('problem.outage', {
   spare: 'etcd still has quorum with {{left}} of {{all}} members. It can lose {{spare}} more.',

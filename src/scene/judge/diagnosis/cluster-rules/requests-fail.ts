@@ -1,8 +1,8 @@
 // The visitors' requests keep failing, and no other rule has found the cause.
-import { defineTexts } from '#actions/text.ts';
-import type { Application } from '../../view/application.ts';
-import type { LostRequests } from '../../view/observations.ts';
-import { findConnectionCause } from '../../causes/connection.ts';
+import { defineTexts } from '#text/text.ts';
+import type { Application } from '../../../model/application.ts';
+import type { LostRequests } from '../../../model/observations.ts';
+import { findConnectionCause } from '../../../model/causes/connection.ts';
 import { describeConnection } from '../connections.ts';
 import { describeLost } from '../lost-requests.ts';
 import { describe, partOfCluster, type Finding, type Rule } from '../problem.ts';
@@ -11,7 +11,7 @@ import { keepsFailing, lastingMs, lostRequestsTo } from '../visitors.ts';
 import { ofClosedPort, ofStoppedCall } from '../../settings/services.ts';
 import type { Setting } from '../../settings/setting.ts';
 import type { Service } from '#api/generated/core-v1.ts';
-import type { Entry, Ref } from '../../view/catalog.ts';
+import type { Entry, Ref } from '../../../model/catalog.ts';
 
 const texts = defineTexts('problem.requests-fail', {
   title: 'Requests to {{target}} are failing',

@@ -1,5 +1,5 @@
 // A simulated program hit a JavaScript error, which a learner might otherwise blame on Kubernetes.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { partOfCluster, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.terrarium-bug', {

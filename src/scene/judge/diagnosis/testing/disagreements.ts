@@ -1,8 +1,8 @@
 // Compares the map, the health line and the problem list of one moment, which must never disagree.
-import type { Sentence } from '#actions/text.ts';
-import type { Apps } from '../../answer-apps.ts';
-import { parseRef } from '../../view/catalog.ts';
-import type { Space } from '../../apps/graph.ts';
+import type { Sentence } from '#text/text.ts';
+import type { Apps } from '../../../answer-apps.ts';
+import { parseRef } from '../../../model/catalog.ts';
+import type { Space } from '../../../model/apps/graph.ts';
 import type { Problem } from '../problem.ts';
 
 /** Everything in a namespace that the map draws in red. */

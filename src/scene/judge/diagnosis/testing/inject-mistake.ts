@@ -2,13 +2,8 @@
 import type { Service } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { createRandom } from '#kernel/random.ts';
-import {
-  referencesOf,
-  templateFields,
-  valueAt,
-  withValue,
-  type Field,
-} from '../../view/relations.ts';
+import { referencesOf, templateFields, withValue, type Field } from '../../../model/relations.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 interface Change {
   readonly field: Field;

@@ -1,19 +1,23 @@
 // Builds what the rules read from a few literals, without a cluster, and prints what they find.
 // Objects get the API's defaults, are an hour old, and are healthy unless a test says otherwise.
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { kinds } from '#api/registry.ts';
 import type { FaultRule } from '#kernel/world.ts';
-import { Application } from '../../view/application.ts';
-import { Catalog, type Warning } from '../../view/catalog.ts';
-import { nothingObserved, type ContainerFacts, type Observed } from '../../view/observations.ts';
-import type { MachineRecord, ProcessRecord, SceneRecord } from '../../history/records.ts';
-import { newProcess } from '../../history/reducers/kernel.ts';
-import { say } from '../../story/testing/words.ts';
+import { Application } from '../../../model/application.ts';
+import { Catalog, type Warning } from '../../../model/catalog.ts';
+import {
+  nothingObserved,
+  type ContainerFacts,
+  type Observed,
+} from '../../../model/observations.ts';
+import type { MachineRecord, ProcessRecord, SceneRecord } from '../../../record/records.ts';
+import { newProcess } from '../../../record/reducers/kernel.ts';
+import { say } from '../../../tell/story/testing/words.ts';
 import { diagnose } from '../diagnose.ts';
-import { faultsIn, withPods } from '../../history/testing/literal-faults.ts';
-import { Infrastructure } from '../../view/infrastructure.ts';
+import { faultsIn, withPods } from '../../../record/testing/literal-faults.ts';
+import { Infrastructure } from '../../../model/infrastructure.ts';
 import type { Problem } from '../problem.ts';
 
 const epochMs = Date.UTC(2026, 0, 1, 11);

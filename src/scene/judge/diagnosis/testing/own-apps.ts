@@ -14,7 +14,7 @@ export interface OwnApp {
 }
 
 export const readInput = (name: string): string =>
-  readFileSync(`src/scene/diagnosis/testdata/${name}.yaml`, 'utf8');
+  readFileSync(`src/scene/judge/diagnosis/testdata/${name}.yaml`, 'utf8');
 
 const fromFile = (name: string) => ({ name, manifest: readInput(name) });
 export const web =

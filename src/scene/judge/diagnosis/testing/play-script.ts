@@ -6,8 +6,8 @@ import type { Command } from '#actions/command.ts';
 import { presetNames } from '#actions/run.ts';
 import { addOns, type AddOn } from '#api/add-ons/add-ons.ts';
 import { newRun } from '#session/run/opening.ts';
-import { Workbench } from '../../apps/testing/workbench.ts';
-import { say } from '../../story/testing/words.ts';
+import { Workbench } from '../../../draw/apps/testing/workbench.ts';
+import { say } from '../../../tell/story/testing/words.ts';
 
 function oneOf<Name extends string>(names: readonly Name[], word: string): Name {
   const name = names.find((each) => each === word);

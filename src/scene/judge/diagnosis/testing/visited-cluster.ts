@@ -1,7 +1,7 @@
 // A running cluster with a small application that has visitors.
 import type { PresetName } from '#actions/run.ts';
 import { newRun } from '#session/run/opening.ts';
-import { Workbench } from '../../apps/testing/workbench.ts';
+import { Workbench } from '../../../draw/apps/testing/workbench.ts';
 
 export function visitedCluster(preset: PresetName, seed?: number): Workbench {
   const bench = new Workbench(newRun(preset, seed));

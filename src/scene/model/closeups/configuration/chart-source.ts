@@ -1,11 +1,11 @@
 // Reads a Helm chart for its close-up: from the Secrets of a release, or from its folder.
 import type { Secret } from '#api/generated/core-v1.ts';
-import { decodeBase64, decodeBase64Bytes, decodeUtf8 } from '#api/meta/base64.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { ascending } from '#api/meta/order.ts';
-import { tryParseYaml } from '#api/yaml/parse-yaml.ts';
+import { decodeBase64, decodeBase64Bytes, decodeUtf8 } from '#lib/base64.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import { ascending } from '#lib/order.ts';
+import { tryParseYaml } from '#lang/yaml/parse-yaml.ts';
 import { gunzip } from '#wire/files/gzip.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import type { Snapshot } from '../../snapshot.ts';
 
 export interface ReleaseName {
   readonly namespace: string;

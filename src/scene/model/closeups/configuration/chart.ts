@@ -5,8 +5,8 @@
 // up there. A chart that may have a Secret therefore shows only what the map shows too: the values
 // that become a workload's replica count or image. So does a chart with a copy of any Secret's value.
 import type { Secret } from '#api/generated/core-v1.ts';
-import { decodeBase64 } from '#api/meta/base64.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import { decodeBase64 } from '#lib/base64.ts';
+import type { Snapshot } from '../../snapshot.ts';
 import {
   chartOnDisk,
   isRelease,

@@ -2,9 +2,9 @@
 import { configSourcesOf } from '#api/core/config-sources.ts';
 import { isActive, isTerminal } from '#api/core/pod-state.ts';
 import type { ConfigMap, Pod, EnvFromSource } from '#api/generated/core-v1.ts';
-import { parseRef, type Ref } from '../../view/catalog.ts';
+import { parseRef, type Ref } from '../../catalog.ts';
 import { podTile, truncate, type PodTile, type Truncated } from '../pod-tile.ts';
-import { ofType, type Snapshot } from '../../view/snapshot.ts';
+import { ofType, type Snapshot } from '../../snapshot.ts';
 import { shorten } from '../annotated.ts';
 import { downwardValues } from './downward-api.ts';
 

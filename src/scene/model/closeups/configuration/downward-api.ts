@@ -1,7 +1,7 @@
 // The `config` close-up for pod fields that containers read through the downward API.
 import { podField, resourceField } from '#api/core/container-env.ts';
 import type { Container, EnvVarSource, Node, Pod } from '#api/generated/core-v1.ts';
-import { ofType, type Snapshot } from '../../view/snapshot.ts';
+import { ofType, type Snapshot } from '../../snapshot.ts';
 
 interface DownwardUse {
   readonly how: 'env' | 'file';

@@ -2,10 +2,10 @@
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '#api/generated/core-v1.ts';
 import type { StorageClass } from '#api/generated/storage-v1.ts';
 import { provisionedByAnnotation } from '#api/meta/well-known.ts';
-import { parseRef, type Ref } from '../../view/catalog.ts';
-import { shortMachine } from '../../history/names.ts';
+import { parseRef, type Ref } from '../../catalog.ts';
+import { shortMachine } from '../../../record/names.ts';
 import { truncate, podTile, type Truncated, type PodTile } from '../pod-tile.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import type { Snapshot } from '../../snapshot.ts';
 
 export interface VolumeSubject {
   readonly name: 'volume';

@@ -1,12 +1,12 @@
 // The RBAC close-up: subject, binding and role, and the resulting permissions.
 import type { PolicyRule, Role, RoleBinding } from '#api/generated/rbac-v1.ts';
-import { shellWord } from '#api/meta/shell-word.ts';
+import { shellWord } from '#lib/shell-word.ts';
 import { ruleAllows, subjectName } from '#api/rbac/rules.ts';
-import { parseRef, type Ref } from '../../view/catalog.ts';
+import { parseRef, type Ref } from '../../catalog.ts';
 import { truncate, type Truncated } from '../pod-tile.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import type { Snapshot } from '../../snapshot.ts';
 import type { Requester } from '../subject.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 
 export type AccessSubject =
   | { readonly name: 'access'; readonly ref: Ref }

@@ -2,12 +2,12 @@
 // the snapshot files.
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { ascending } from '#api/meta/order.ts';
-import { tryParseYaml } from '#api/yaml/parse-yaml.ts';
+import { ascending } from '#lib/order.ts';
+import { tryParseYaml } from '#lang/yaml/parse-yaml.ts';
 import { checksumOf } from '#wire/etcd/etcd-weight.ts';
-import { isSystemNamespace } from '../../view/application.ts';
-import type { StoredFile } from '../../view/file-log.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import { isSystemNamespace } from '../../application.ts';
+import type { StoredFile } from '../../../record/file-log.ts';
+import type { Snapshot } from '../../snapshot.ts';
 import { truncate, type Truncated } from '../pod-tile.ts';
 
 export interface EtcdContents {

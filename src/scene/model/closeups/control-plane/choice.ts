@@ -1,15 +1,15 @@
 // The close-up of the scheduler's choice: the filters, the scores that differ, and the winner.
 import type { Node, Pod } from '#api/generated/core-v1.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type {
   CpuAndMemory,
   Decision,
   NodeCapacity,
 } from '#programs/control-plane/kube-scheduler/events.ts';
-import { shortMachine, shortPod } from '../../history/names.ts';
+import { shortMachine, shortPod } from '../../../record/names.ts';
 import { truncate, podTile, type Truncated, type PodTile } from '../pod-tile.ts';
-import { ofType, type Snapshot } from '../../view/snapshot.ts';
-import { sumOf } from '../../history/request-counts.ts';
+import { ofType, type Snapshot } from '../../snapshot.ts';
+import { sumOf } from '../../../record/request-counts.ts';
 
 export type ChoiceSubject =
   /** `isFiltering` hides the scores and the winner, which come in the next step. */

@@ -1,7 +1,7 @@
 // The close-up of an etcd election: each member's timer, the vote requests, and the majority.
 import { raftMessagesOf, type PeerMessage } from '#wire/etcd/raft-peer.ts';
 import { isCut, leaderOf, majorityOf, membersOf, type Member } from './members.ts';
-import { ofType, type Snapshot } from '../../view/snapshot.ts';
+import { ofType, type Snapshot } from '../../snapshot.ts';
 
 export interface ElectionMember extends Member {
   /** The time until it campaigns, to within one tick of 100 ms. A leader has no such timer. */

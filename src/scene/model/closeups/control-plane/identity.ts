@@ -4,7 +4,7 @@ import type {
   Credential,
   CredentialReport,
 } from '#programs/control-plane/kube-apiserver/events.ts';
-import { ofType, type Snapshot } from '../../view/snapshot.ts';
+import { ofType, type Snapshot } from '../../snapshot.ts';
 
 /** `arrival` is the event in which the API server received the request; the default is the latest command's. */
 export interface IdentitySubject {

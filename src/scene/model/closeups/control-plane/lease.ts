@@ -1,8 +1,8 @@
 // The close-up of a Lease: the instances of one component, and the time that its holder has left.
 import type { Lease } from '#api/generated/coordination-v1.ts';
 import { factsOf } from '../../facts/facts.ts';
-import { shortMachine } from '../../history/names.ts';
-import type { ProcessState, Snapshot } from '../../view/snapshot.ts';
+import { shortMachine } from '../../../record/names.ts';
+import type { ProcessState, Snapshot } from '../../snapshot.ts';
 import type { ElectedProgram } from '../subject.ts';
 
 export interface LeaseSubject {

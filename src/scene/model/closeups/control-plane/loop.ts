@@ -6,10 +6,10 @@ import type { CronJob, Job } from '#api/generated/batch-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { Decision } from '#programs/control-plane/kube-controller-manager/events.ts';
 import { nextRunOf } from '../../apps/cards.ts';
-import { parseRef, refOf, type Ref } from '../../view/catalog.ts';
+import { parseRef, refOf, type Ref } from '../../catalog.ts';
 import { truncate, isOwnedBy, podTile, type Truncated, type PodTile } from '../pod-tile.ts';
 import { currentSetOf } from '../workloads/rollout.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import type { Snapshot } from '../../snapshot.ts';
 
 export interface LoopSubject {
   readonly name: 'loop';

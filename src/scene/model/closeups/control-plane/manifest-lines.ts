@@ -1,7 +1,7 @@
 // Formats a request's object as lines of YAML, and marks who added each line and which lines were
 // rejected.
-import { sameData } from '../../history/diff.ts';
-import { valueAt } from '../../view/relations.ts';
+import { sameData } from '../../../record/diff.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 export interface ManifestLine {
   /** The field's path as it appears in API errors: `spec.containers[0].image`. */

@@ -1,8 +1,8 @@
 // The members of etcd at one moment, for the close-ups of a write and of an election.
 import type { EtcdRole } from '#programs/control-plane/etcd/events.ts';
-import { cutsRaft } from '../../history/network-rules.ts';
-import { shortMachine } from '../../history/names.ts';
-import { ofType, type ProcessState, type Snapshot } from '../../view/snapshot.ts';
+import { cutsRaft } from '../../../record/network-rules.ts';
+import { shortMachine } from '../../../record/names.ts';
+import { ofType, type ProcessState, type Snapshot } from '../../snapshot.ts';
 import { quorumOf } from '../../facts/etcd.ts';
 
 export interface Member {

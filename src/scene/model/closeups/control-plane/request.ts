@@ -1,10 +1,10 @@
 // The close-up of a request: the API server's stages, and what each of them did to the object.
-import { decodingErrorIn } from '../../view/strict-errors.ts';
+import { decodingErrorIn } from '../../strict-errors.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { EventId } from '#kernel/host.ts';
-import { spokenName } from '../../history/names.ts';
+import { spokenName } from '../../../record/names.ts';
 import { manifestLines, type ManifestLine } from './manifest-lines.ts';
-import { ofType, type Snapshot } from '../../view/snapshot.ts';
+import { ofType, type Snapshot } from '../../snapshot.ts';
 import { gates, type Gate } from '../subject.ts';
 
 /**

@@ -1,11 +1,11 @@
 // The close-up of a write: its entry in each member's log, the majority, and the notified watchers.
 import type { MessageEvent } from '#kernel/world.ts';
 import type { EventId } from '#kernel/host.ts';
-import { objectOfKey } from '../../history/describe-event.ts';
-import { spokenName } from '../../history/names.ts';
+import { objectOfKey } from '../../../record/describe-event.ts';
+import { spokenName } from '../../../record/names.ts';
 import { isCut, leaderOf, majorityOf, membersOf, type Member } from './members.ts';
 import { truncate, type Truncated } from '../pod-tile.ts';
-import { ofType, type Snapshot } from '../../view/snapshot.ts';
+import { ofType, type Snapshot } from '../../snapshot.ts';
 
 export interface WriteSubject {
   readonly name: 'write';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ApiObject } from '#api/meta/object.ts';
-import { Catalog } from '../../view/catalog.ts';
-import { say } from '../../story/testing/words.ts';
+import { Catalog } from '../../catalog.ts';
+import { say } from '../../../tell/story/testing/words.ts';
 import { dependentsTable } from './dependents.ts';
 
 function object(kind: string, name: string, metadata = {}, spec = {}): ApiObject {

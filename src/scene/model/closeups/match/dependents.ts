@@ -1,8 +1,8 @@
 // The table for a deletion: everything that the object owned or that used it, and what happened to
 // each.
-import { defineTexts } from '#actions/text.ts';
-import type { Catalog, Entry, Ref } from '../../view/catalog.ts';
-import { referencesOf } from '../../view/relations.ts';
+import { defineTexts } from '#text/text.ts';
+import type { Catalog, Entry, Ref } from '../../catalog.ts';
+import { referencesOf } from '../../relations.ts';
 import { kindAndName } from './objects.ts';
 import type { Candidate, MatchTable } from './table.ts';
 

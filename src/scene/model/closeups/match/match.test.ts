@@ -1,7 +1,7 @@
 // The match close-up: a rule, and a verdict for each candidate.
 import { describe, expect, it } from 'vitest';
 import type { Toleration } from '#api/generated/core-v1.ts';
-import { say } from '../../story/testing/words.ts';
+import { say } from '../../../tell/story/testing/words.ts';
 import { LiteralHistory, ownedBy } from '../testing/literal-history.ts';
 import { matchModel, type MatchSubject } from './match.ts';
 

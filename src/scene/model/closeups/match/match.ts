@@ -1,8 +1,8 @@
 // The close-up that compares a rule with its candidates. Every kind of rule fills in the same
 // table.
-import { parseRef, type Ref } from '../../view/catalog.ts';
+import { parseRef, type Ref } from '../../catalog.ts';
 import { truncate } from '../pod-tile.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import type { Snapshot } from '../../snapshot.ts';
 import { dependentsTable } from './dependents.ts';
 import { daemonSetTable, machineTable, taintTable } from './nodes.ts';
 import { claimTable, objectTable, quotaTable } from './objects.ts';

@@ -1,15 +1,15 @@
 // Tables about nodes: taints against pods, a DaemonSet against nodes, and what runs on a machine.
-import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
+import { defineTexts, verbatim, type Sentence } from '#text/text.ts';
 import { addDaemonTolerations } from '#api/apps/daemon-tolerations.ts';
 import { requiredNodes } from '#api/core/node-selector.ts';
 import { isActive, isTerminal } from '#api/core/pod-state.ts';
 import { computeStayMs, tolerates, toleratesTaint } from '#api/core/tolerations.ts';
 import type { DaemonSet } from '#api/generated/apps-v1.ts';
 import type { Node, Pod, Taint, Toleration } from '#api/generated/core-v1.ts';
-import { isSystemNamespace } from '../../view/application.ts';
-import { shortMachine } from '../../history/names.ts';
+import { isSystemNamespace } from '../../application.ts';
+import { shortMachine } from '../../../record/names.ts';
 import { podTile } from '../pod-tile.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import type { Snapshot } from '../../snapshot.ts';
 import { labelTexts, type Candidate, type MatchTable } from './table.ts';
 import { factsOf } from '../../facts/facts.ts';
 

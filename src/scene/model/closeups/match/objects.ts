@@ -1,5 +1,5 @@
 // Tables of a claim against volumes, a quota against usage, and the objects of a manifest.
-import { defineTexts, verbatim } from '#actions/text.ts';
+import { defineTexts, verbatim } from '#text/text.ts';
 import { classNameOf, isReservedFor, mismatchOf } from '#api/core/volume-match.ts';
 import type {
   PersistentVolume,
@@ -7,9 +7,9 @@ import type {
   ResourceQuota,
 } from '#api/generated/core-v1.ts';
 import { compareQuantity, quantityOf } from '#api/meta/quantity.ts';
-import { parseRef, refOf, type Ref } from '../../view/catalog.ts';
-import { spokenName } from '../../history/names.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import { parseRef, refOf, type Ref } from '../../catalog.ts';
+import { spokenName } from '../../../record/names.ts';
+import type { Snapshot } from '../../snapshot.ts';
 import type { Candidate, MatchTable } from './table.ts';
 
 const texts = defineTexts('match.object', {

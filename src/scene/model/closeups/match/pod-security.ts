@@ -1,10 +1,10 @@
 // The table of a namespace's Pod Security standard against the pods that already run in it.
-import { defineTexts, verbatim } from '#actions/text.ts';
+import { defineTexts, verbatim } from '#text/text.ts';
 import { violations } from '#api/core/pod-standards.ts';
 import type { Namespace, Pod } from '#api/generated/core-v1.ts';
-import { shortList } from '../../history/names.ts';
+import { shortList } from '../../../record/names.ts';
 import { podTile } from '../pod-tile.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import type { Snapshot } from '../../snapshot.ts';
 import type { Candidate, MatchTable } from './table.ts';
 
 const texts = defineTexts('match.security', {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { say } from '../../story/testing/words.ts';
+import { say } from '../../../tell/story/testing/words.ts';
 import { LiteralHistory } from '../testing/literal-history.ts';
 import { httpRouteTable, ingressTable } from './routes.ts';
 import type { MatchTable } from './table.ts';

@@ -1,10 +1,10 @@
 // Tables of the routing rules behind one entry point: where each host and path leads.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Ingress } from '#api/generated/networking-v1.ts';
-import type { GatewayObject } from '../../view/sites.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import type { GatewayObject } from '../../sites.ts';
+import type { Snapshot } from '../../snapshot.ts';
 import type { Candidate, MatchTable } from './table.ts';
-import { pathsOfIngress } from '../../view/relations.ts';
+import { pathsOfIngress } from '../../relations.ts';
 
 const texts = defineTexts('match.routes', {
   request: 'Host and path',

@@ -1,5 +1,5 @@
 // Tables of a selector against the pods of its namespace: Services, policies and budgets.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
@@ -11,9 +11,9 @@ import {
   toSelector,
   type Selector,
 } from '#api/meta/labels.ts';
-import { shortMachine } from '../../history/names.ts';
+import { shortMachine } from '../../../record/names.ts';
 import { podTile } from '../pod-tile.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import type { Snapshot } from '../../snapshot.ts';
 import { outageOf } from './nodes.ts';
 import { labelTexts, type Candidate, type MatchTable } from './table.ts';
 

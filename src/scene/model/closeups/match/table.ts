@@ -1,5 +1,5 @@
 // The shape of the `match` close-up: a rule, and each candidate with its deciding field.
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { Labels } from '#api/meta/labels.ts';
 import type { PodTile, Truncated } from '../pod-tile.ts';
 

@@ -2,7 +2,7 @@
 import type { Pod } from '#api/generated/core-v1.ts';
 import { matchesSelector, parseSelector } from '#api/meta/labels.ts';
 import { truncate, podTile, type Truncated, type PodTile } from '../pod-tile.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import type { Snapshot } from '../../snapshot.ts';
 
 /** `selector` uses the syntax of `kubectl get -l`. */
 export interface LabelsSubject {

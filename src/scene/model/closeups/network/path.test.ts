@@ -2,11 +2,11 @@
 import { expect, it } from 'vitest';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
 import type { PathHop } from '#kernel/host.ts';
-import { say } from '../../story/testing/words.ts';
+import { say } from '../../../tell/story/testing/words.ts';
 import { allowedBy, pathModel, type PathModel } from './path.ts';
 import type { Call } from '../subject.ts';
 import { LiteralHistory } from '../testing/literal-history.ts';
-import type { NodeRecord } from '../../history/records.ts';
+import type { NodeRecord } from '../../../record/records.ts';
 
 const onlyAdmin = [{ podSelector: { matchLabels: { app: 'admin' } } }];
 const cluster = () =>

@@ -1,19 +1,19 @@
 // The close-up of one request, hop by hop: to the pod, or to the place where it failed.
 import { parseAddress } from '#wire/address.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
 import { trafficRulesOf, type Direction } from '#api/networking/policy-rules.ts';
 import { formatSelector, toSelector } from '#api/meta/labels.ts';
 import type { PathHop } from '#kernel/host.ts';
-import { isRouter, type Application } from '../../view/application.ts';
-import { parseRef, type Entry, type Ref } from '../../view/catalog.ts';
-import { shortList, shortMachine, shortPod } from '../../history/names.ts';
+import { isRouter, type Application } from '../../application.ts';
+import { parseRef, type Entry, type Ref } from '../../catalog.ts';
+import { shortList, shortMachine, shortPod } from '../../../record/names.ts';
 import { labelTexts } from '../match/table.ts';
 import { podTile, truncate, type PodTile, type Truncated } from '../pod-tile.ts';
 import { isSliceOf, rulesOf } from './service.ts';
-import { ofType, type Snapshot, type Version } from '../../view/snapshot.ts';
+import { ofType, type Snapshot, type Version } from '../../snapshot.ts';
 import type { Call } from '../subject.ts';
 import { failureAt } from '../../causes/call.ts';
 

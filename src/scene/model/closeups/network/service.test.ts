@@ -1,6 +1,6 @@
 // The Service close-up: the selector, the EndpointSlice and kube-proxy's rules.
 import { expect, it } from 'vitest';
-import type { NodeRecord } from '../../history/records.ts';
+import type { NodeRecord } from '../../../record/records.ts';
 import { serviceModel } from './service.ts';
 import { LiteralHistory } from '../testing/literal-history.ts';
 

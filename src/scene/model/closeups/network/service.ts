@@ -5,15 +5,15 @@ import type { Pod, Service } from '#api/generated/core-v1.ts';
 import type { Endpoint, EndpointSlice } from '#api/generated/discovery-v1.ts';
 import type { Ingress } from '#api/generated/networking-v1.ts';
 import { parseAddress, serviceOfRule } from '#wire/address.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { matchesMap } from '#api/meta/labels.ts';
-import { parseRef, type Ref } from '../../view/catalog.ts';
-import { referencesOf } from '../../view/relations.ts';
-import { shortMachine } from '../../history/names.ts';
+import { parseRef, type Ref } from '../../catalog.ts';
+import { referencesOf } from '../../relations.ts';
+import { shortMachine } from '../../../record/names.ts';
 import { labelTexts } from '../match/table.ts';
 import { truncate, podTile, type Truncated, type PodTile } from '../pod-tile.ts';
-import { ofType, type Snapshot } from '../../view/snapshot.ts';
-import { enforcesPolicies } from '../../view/add-ons.ts';
+import { ofType, type Snapshot } from '../../snapshot.ts';
+import { enforcesPolicies } from '../../add-ons.ts';
 import { policyBoundaryOf } from '../../apps/cards.ts';
 
 /** `pod` is the one that a followed request reached. */

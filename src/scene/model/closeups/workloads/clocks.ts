@@ -6,13 +6,13 @@ import type { Lease } from '#api/generated/coordination-v1.ts';
 import type { Node, Pod, Service } from '#api/generated/core-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
-import { podRecord } from '../../history/reducers/pods.ts';
-import { shortMachine, shortPod } from '../../history/names.ts';
+import { podRecord } from '../../../record/reducers/pods.ts';
+import { shortMachine, shortPod } from '../../../record/names.ts';
 import { isReadyEndpoint, isSliceOf } from '../network/service.ts';
-import { ofType, type Snapshot, type Version } from '../../view/snapshot.ts';
+import { ofType, type Snapshot, type Version } from '../../snapshot.ts';
 import type { ClocksFocus } from '../subject.ts';
 import { visitorBuckets, type VisitorBucket } from '../visitors.ts';
-import { worstLossFirst } from '../../view/subject.ts';
+import { worstLossFirst } from '../../subject.ts';
 import { podTile, type PodTile } from '../pod-tile.ts';
 import { factsOf, type Facts } from '../../facts/facts.ts';
 

@@ -1,8 +1,8 @@
 // The close-up of the user's own images: the copies on the laptop, in the registry and on each node.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { familiarName } from '#wire/images/image-name.ts';
-import { imageFolder, type StoredFile } from '../../view/file-log.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import { imageFolder, type StoredFile } from '../../../record/file-log.ts';
+import type { Snapshot } from '../../snapshot.ts';
 import { truncate, type Truncated } from '../pod-tile.ts';
 
 export interface ImageCopy {

@@ -4,7 +4,7 @@ import type { Pod } from '#api/generated/core-v1.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import { lookInside, type ContainerInterior, findRelevantLine } from '../../apps/pod-interior.ts';
 import { podTile, type PodTile } from '../pod-tile.ts';
-import { ofType, type Snapshot } from '../../view/snapshot.ts';
+import { ofType, type Snapshot } from '../../snapshot.ts';
 import { factsOf } from '../../facts/facts.ts';
 
 export interface LifeSubject {

@@ -3,11 +3,11 @@ import { computeFenceposts, isRollingUpdate } from '#api/apps/rollout-limits.ts'
 import { isActive } from '#api/core/pod-state.ts';
 import type { Deployment, ReplicaSet } from '#api/generated/apps-v1.ts';
 import type { Pod, PodTemplateSpec } from '#api/generated/core-v1.ts';
-import { parseRef, type Ref } from '../../view/catalog.ts';
-import { sameData } from '../../history/diff.ts';
-import { podRecord } from '../../history/reducers/pods.ts';
+import { parseRef, type Ref } from '../../catalog.ts';
+import { sameData } from '../../../record/diff.ts';
+import { podRecord } from '../../../record/reducers/pods.ts';
 import { isOwnedBy } from '../pod-tile.ts';
-import { ofType, type Snapshot } from '../../view/snapshot.ts';
+import { ofType, type Snapshot } from '../../snapshot.ts';
 import { visitorBuckets } from '../visitors.ts';
 
 export interface RolloutSubject {

@@ -1,9 +1,9 @@
 // The close-up of an autoscaler: the load, utilization against its target, and the replicas over
 // time.
 import type { HorizontalPodAutoscaler } from '#api/generated/autoscaling-v2.ts';
-import { parseRef, refOf, type Ref } from '../../view/catalog.ts';
+import { parseRef, refOf, type Ref } from '../../catalog.ts';
 import type { Period } from './clocks.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import type { Snapshot } from '../../snapshot.ts';
 import { visitorBuckets } from '../visitors.ts';
 
 export interface ScalingSubject {

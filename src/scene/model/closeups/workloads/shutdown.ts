@@ -2,11 +2,11 @@
 // requests until kube-proxy has updated the rules there.
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { parseAddress } from '#wire/address.ts';
-import { shortMachine } from '../../history/names.ts';
-import { parseRef, type Ref } from '../../view/catalog.ts';
-import { ofType, type Snapshot, type Version } from '../../view/snapshot.ts';
+import { shortMachine } from '../../../record/names.ts';
+import { parseRef, type Ref } from '../../catalog.ts';
+import { ofType, type Snapshot, type Version } from '../../snapshot.ts';
 import { podTile, type PodTile } from '../pod-tile.ts';
 
 /** `ref` is a Service. */

@@ -4,7 +4,7 @@ import type { TraceEvent } from '#kernel/world.ts';
 import { isSameImage, parseImageName } from '#wire/images/image-name.ts';
 import { describeProbe } from '../../apps/pod-interior.ts';
 import { podTile, type PodTile } from '../pod-tile.ts';
-import { ofType, type Snapshot } from '../../view/snapshot.ts';
+import { ofType, type Snapshot } from '../../snapshot.ts';
 
 export interface StartSubject {
   readonly name: 'start';

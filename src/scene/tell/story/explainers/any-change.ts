@@ -1,11 +1,11 @@
 // The fallback for a write that no explainer handles, such as one from a third-party controller.
-import { defineTexts } from '#actions/text.ts';
-import { sameJson } from '#api/meta/equality.ts';
-import { valueAt } from '../../view/relations.ts';
+import { defineTexts } from '#text/text.ts';
+import { sameJson } from '#lib/equality.ts';
 import { summarizeWrite } from '../cause-tree.ts';
-import type { Effect } from '../effects/effect.ts';
+import type { Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, objectsOf } from '../explainer.ts';
 import { aboutKind } from './kinds.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('explain.any-change', {
   create: '{{actor, part, The}} creates {{kind}} {{names, and}}.',

@@ -1,16 +1,16 @@
 // Commands that store nothing: reads, dry runs, and those that never reach the cluster.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { valueAt } from '../../view/relations.ts';
-import { fitLines } from '../../closeups/annotated.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { fitLines } from '../../../model/closeups/annotated.ts';
 import type { View } from '../views.ts';
-import { findStream, hasFailed, wasStopped } from '../printed.ts';
-import { effectsOf, type Effect } from '../effects/effect.ts';
+import { findStream, hasFailed, wasStopped } from '../../../judge/effects/printed.ts';
+import { effectsOf, type Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, objectsOf, type Draft } from '../explainer.ts';
-import { shortList } from '../../history/names.ts';
-import { isUntrackedWrite, type Request } from '../../view/request.ts';
+import { shortList } from '../../../record/names.ts';
+import { isUntrackedWrite, type Request } from '../../../record/request.ts';
 import { aboutKind, kindTerms } from './kinds.ts';
 import { isToldByClient } from './client.ts';
 import { resultSteps } from './read-result.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('explain.api-read', {
   list: 'The API server lists the {{resource}} in namespace {{namespace}}.',

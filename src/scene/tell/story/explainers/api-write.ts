@@ -1,16 +1,16 @@
 // Follows the user's own writes through the API server's stages and into etcd.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { matchesMap, type Labels } from '#api/meta/labels.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { parseRef } from '../../view/catalog.ts';
-import { referencesOf, valueAt, templateFields } from '../../view/relations.ts';
-import { shorten } from '../../closeups/annotated.ts';
-import { diffFields, type DiffLine } from '../../closeups/change.ts';
-import { kindAndName } from '../../closeups/match/objects.ts';
-import { ofType } from '../../view/snapshot.ts';
+import { parseRef } from '../../../model/catalog.ts';
+import { referencesOf, templateFields } from '../../../model/relations.ts';
+import { shorten } from '../../../model/closeups/annotated.ts';
+import { diffFields, type DiffLine } from '../../../model/closeups/change.ts';
+import { kindAndName } from '../../../model/closeups/match/objects.ts';
+import { ofType } from '../../../model/snapshot.ts';
 import type { View } from '../views.ts';
-import { writeModel } from '../../closeups/control-plane/write.ts';
-import { effectsOf, isHelmRecord, versionsOf, type Effect } from '../effects/effect.ts';
+import { writeModel } from '../../../model/closeups/control-plane/write.ts';
+import { effectsOf, isHelmRecord, versionsOf, type Effect } from '../../../judge/effects/effect.ts';
 import {
   kindsAndNamesOf,
   defineExplainer,
@@ -19,14 +19,15 @@ import {
   type Group,
   type StoryContext,
 } from '../explainer.ts';
-import { shortList } from '../../history/names.ts';
-import { isHolder } from '../../view/changed-setting.ts';
-import { namesField } from '../../view/request.ts';
-import { messageLabels } from '../../view/message-kinds.ts';
+import { shortList } from '../../../record/names.ts';
+import { isHolder } from '../../../model/changed-setting.ts';
+import { namesField } from '../../../record/request.ts';
+import { messageLabels } from '../../../record/message-kinds.ts';
 import { actorElementId, apiServerElementId, arrow, purposeOf } from '../step.ts';
 import { componentElementId } from '../story.ts';
 import { aboutObject, terms } from './kinds.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('explain.api-write', {
   create: 'The API server stores the new {{names, pods}}.',

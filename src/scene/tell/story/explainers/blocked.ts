@@ -1,24 +1,24 @@
 // Where a change has stopped or is waiting, and why. `find-blockers.ts` decides both.
-import { joinSentences } from '#actions/formats.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { joinSentences } from '#text/formats.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { isReady } from '#api/core/pod-state.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
-import { isPodRunning } from '../../facts/verdicts.ts';
-import { kindAndName } from '../../closeups/match/objects.ts';
-import { shortList, shortMachine } from '../../history/names.ts';
-import { describeOutages } from '../../view/infrastructure.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import { sameJson } from '#lib/equality.ts';
+import { isPodRunning } from '../../../model/facts/verdicts.ts';
+import { kindAndName } from '../../../model/closeups/match/objects.ts';
+import { shortList, shortMachine } from '../../../record/names.ts';
+import { describeOutages } from '../../../model/infrastructure.ts';
+import type { Snapshot } from '../../../model/snapshot.ts';
 import type { Beat } from '../beats.ts';
-import { needsRepair, type Blocker, type Stage } from '../blocker.ts';
-import { effectsOf, type Effect } from '../effects/effect.ts';
+import { needsRepair, type Blocker, type Stage } from '../../../judge/effects/blocker.ts';
+import { effectsOf, type Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, nameOf, type Draft, type StoryContext } from '../explainer.ts';
-import { isAbout } from '../find-blockers.ts';
+import { isAbout } from '../../../judge/find-blockers.ts';
 import { apiServerElementId, arrow, elementIdOf } from '../step.ts';
 import { componentElementId, machineElementId, type Arrow, type ElementId } from '../story.ts';
-import { listByRank, usersFirst } from '../../view/subject.ts';
-import { parseRef, type Ref } from '../../view/catalog.ts';
-import { factsOf } from '../../facts/facts.ts';
+import { listByRank, usersFirst } from '../../../model/subject.ts';
+import { parseRef, type Ref } from '../../../model/catalog.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 
 /** The keys are the values of `Blocker.work`. */
 const undone = defineTexts('explain.blocked', {

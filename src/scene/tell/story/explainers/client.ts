@@ -1,5 +1,5 @@
 // What kubectl and the shell do on the user's own machine, before and after any request.
-import { defineTexts, verbatim } from '#actions/text.ts';
+import { defineTexts, verbatim } from '#text/text.ts';
 import {
   fitLines,
   maxRows,
@@ -7,12 +7,19 @@ import {
   shorten,
   type AnnotatedLine,
   type AnnotatedModel,
-} from '../../closeups/annotated.ts';
-import { shortList } from '../../history/names.ts';
-import { errorOf, failureCodeOf, findStream, hasFailed, outputOf, printedBy } from '../printed.ts';
+} from '../../../model/closeups/annotated.ts';
+import { shortList } from '../../../record/names.ts';
+import {
+  errorOf,
+  failureCodeOf,
+  findStream,
+  hasFailed,
+  outputOf,
+  printedBy,
+} from '../../../judge/effects/printed.ts';
 import { describePrintedColumns } from '../reference/printed-columns.ts';
 import { describeTool } from '../reference/tools.ts';
-import { effectsOf, hasType, type Effect } from '../effects/effect.ts';
+import { effectsOf, hasType, type Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, type Draft, type StoryContext } from '../explainer.ts';
 import { terms } from './kinds.ts';
 

@@ -1,7 +1,7 @@
 // Tests, on literals, that an explainer says only what its effect and the cluster show.
 import { expect, it } from 'vitest';
-import { LiteralHistory, ownedBy } from '../../closeups/testing/literal-history.ts';
-import type { Effect } from '../effects/effect.ts';
+import { LiteralHistory, ownedBy } from '../../../model/closeups/testing/literal-history.ts';
+import type { Effect } from '../../../judge/effects/effect.ts';
 import type { Explainer, StoryContext } from '../explainer.ts';
 import { say } from '../testing/words.ts';
 import { aboutObject } from './kinds.ts';
@@ -10,7 +10,7 @@ import { localPort } from './network.ts';
 import { nodeStatus } from './node-status.ts';
 import { accessReview } from './permissions.ts';
 import { podReady, startFailure } from './pod-start.ts';
-import type { ApiResult } from '../effects/api-result.ts';
+import type { ApiResult } from '../../../judge/effects/api-result.ts';
 import { mergeResults } from './read-result.ts';
 import { rejection } from './rejection.ts';
 import { removal } from './removal.ts';

@@ -1,7 +1,7 @@
 // How the values of a ConfigMap or Secret reach containers, and which of them go stale.
-import { defineTexts } from '#actions/text.ts';
-import { referencesOf } from '../../view/relations.ts';
-import { configModel } from '../../closeups/configuration/config.ts';
+import { defineTexts } from '#text/text.ts';
+import { referencesOf } from '../../../model/relations.ts';
+import { configModel } from '../../../model/closeups/configuration/config.ts';
 import {
   defineExplainer,
   isFollowed,
@@ -13,7 +13,7 @@ import {
 import { stateStep } from '../states/states.ts';
 import { podElementId } from '../story.ts';
 import { aboutKind } from './kinds.ts';
-import { isHelmRecord, type Effect } from '../effects/effect.ts';
+import { isHelmRecord, type Effect } from '../../../judge/effects/effect.ts';
 
 const texts = defineTexts('explain.configuration', {
   stale: "{{pod}} doesn't have the latest values.",

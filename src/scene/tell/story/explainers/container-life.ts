@@ -1,7 +1,7 @@
 // What happens to a running container: probes, exits, restarts and termination.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { isReady, isTerminating } from '#api/core/pod-state.ts';
-import { effectsOf, hasType, isAction, type Effect } from '../effects/effect.ts';
+import { effectsOf, hasType, isAction, type Effect } from '../../../judge/effects/effect.ts';
 import {
   defineExplainer,
   settingsOfPod,
@@ -11,8 +11,13 @@ import {
   objectsOf,
   type StoryContext,
 } from '../explainer.ts';
-import { shortPod } from '../../history/names.ts';
-import { ofFailedProbe, ofFatalProbe, ofLimit, ofTermination } from '../../settings/containers.ts';
+import { shortPod } from '../../../record/names.ts';
+import {
+  ofFailedProbe,
+  ofFatalProbe,
+  ofLimit,
+  ofTermination,
+} from '../../../judge/settings/containers.ts';
 import { terms } from './kinds.ts';
 
 const texts = defineTexts('explain.container-life', {

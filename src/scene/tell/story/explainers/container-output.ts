@@ -1,9 +1,9 @@
 // What `logs`, `exec` and `attach` return, and the pod settings that show up in that output.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { shorten } from '../../closeups/annotated.ts';
-import { effectsOf, type Effect } from '../effects/effect.ts';
+import { shorten } from '../../../model/closeups/annotated.ts';
+import { effectsOf, type Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, lastOf, keyOf, nameOf, objectsOf } from '../explainer.ts';
 import type { Draft, StoryContext } from '../explainer.ts';
 import {
@@ -13,7 +13,7 @@ import {
   hasFailed,
   printedBy,
   wasStopped,
-} from '../printed.ts';
+} from '../../../judge/effects/printed.ts';
 import { sectionsOf, type Section } from '../reference/sections.ts';
 import { stateStep } from '../states/states.ts';
 import { aboutStandIn } from '../states/workloads.ts';
@@ -22,7 +22,7 @@ import { commandCloseUp, lineOfProgram, quoteOutput, quoteWords } from './client
 import { configSteps } from './configuration.ts';
 import { sectionSteps } from './fields.ts';
 import { claimOf } from './storage.ts';
-import { withoutUsual } from '../../closeups/usual-values.ts';
+import { withoutUsual } from '../../../model/closeups/usual-values.ts';
 
 const texts = defineTexts('explain.container-output', {
   exec: 'kubectl asks to run `{{command}}` in container {{container}} of pod {{pod}}.',

@@ -1,9 +1,9 @@
 // Where a command has put a copy of an image, or of etcd's data.
-import { defineTexts } from '#actions/text.ts';
-import { closeUpOf } from '../../closeups/close-up.ts';
-import { effectsOf } from '../effects/effect.ts';
+import { defineTexts } from '#text/text.ts';
+import { closeUpOf } from '../../../model/closeups/close-up.ts';
+import { effectsOf } from '../../../judge/effects/effect.ts';
 import { defineExplainer, type StoryContext } from '../explainer.ts';
-import { hasFailed } from '../printed.ts';
+import { hasFailed } from '../../../judge/effects/printed.ts';
 
 const texts = defineTexts('explain.copies', {
   built: "The image is stored on your laptop. Nodes can't pull it from there.",

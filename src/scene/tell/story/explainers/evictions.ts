@@ -1,10 +1,10 @@
 // The Eviction API, which respects disruption budgets, and the kubelet's own evictions, which don't.
-import { joinSentences } from '#actions/formats.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { joinSentences } from '#text/formats.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
 import { matchesLabelSelector } from '#api/meta/labels.ts';
-import { refOf } from '../../view/catalog.ts';
-import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
+import { refOf } from '../../../model/catalog.ts';
+import { effectsOf, isAction, versionsOf, type Effect } from '../../../judge/effects/effect.ts';
 import {
   defineExplainer,
   settingsOfPod,
@@ -14,10 +14,14 @@ import {
   offerKubectl,
   type StoryContext,
 } from '../explainer.ts';
-import { shortMachine } from '../../history/names.ts';
+import { shortMachine } from '../../../record/names.ts';
 import { kindTerms } from './kinds.ts';
-import { ofBudget, ofKubeletEviction, ofUnlimitedEviction } from '../../settings/eviction.ts';
-import { budgetsOf } from '../../apps/cards.ts';
+import {
+  ofBudget,
+  ofKubeletEviction,
+  ofUnlimitedEviction,
+} from '../../../judge/settings/eviction.ts';
+import { budgetsOf } from '../../../model/apps/cards.ts';
 import { isReady } from '#api/core/pod-state.ts';
 
 const texts = defineTexts('explain.evictions', {

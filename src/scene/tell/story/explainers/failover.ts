@@ -1,13 +1,13 @@
 // The rest of a highly available control plane: Leases, health checks and the load balancer.
 import { parseAddress } from '#wire/address.ts';
-import { defineTexts } from '#actions/text.ts';
-import { elected } from '../../closeups/subject.ts';
-import type { Effect } from '../effects/effect.ts';
+import { defineTexts } from '#text/text.ts';
+import { elected } from '../../../model/closeups/subject.ts';
+import type { Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, type StoryContext } from '../explainer.ts';
-import { shortList, shortMachine } from '../../history/names.ts';
+import { shortList, shortMachine } from '../../../record/names.ts';
 import { actorElementId, apiServerElementId } from '../step.ts';
-import { factsOf } from '../../facts/facts.ts';
-import { messageLabels } from '../../view/message-kinds.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
+import { messageLabels } from '../../../record/message-kinds.ts';
 
 const texts = defineTexts('explain.failover', {
   acquires: 'The {{program, part}} on {{node}} acquires the `{{program}}` Lease and takes over.',

@@ -1,15 +1,15 @@
 // The faults that Kubernetes may never notice: what each one breaks, whether Kubernetes notices,
 // and what its repair brings back.
 import type { FaultKind } from '#actions/action-kind.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { isolates, machinesOf } from '../../history/network-rules.ts';
-import type { LoggedFault } from '../../history/fault-log.ts';
-import { shortList, shortMachine } from '../../history/names.ts';
-import { refOf } from '../../view/catalog.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { isolates, machinesOf } from '../../../record/network-rules.ts';
+import type { LoggedFault } from '../../../record/fault-log.ts';
+import { shortList, shortMachine } from '../../../record/names.ts';
+import { refOf } from '../../../model/catalog.ts';
+import type { Snapshot } from '../../../model/snapshot.ts';
 import { defineExplainer, type Draft } from '../explainer.ts';
 import { componentElementId, machineElementId } from '../story.ts';
-import { factsOf } from '../../facts/facts.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 
 const breaks = defineTexts('explain.fault-kinds.breaks', {
   workerLink:

@@ -1,25 +1,30 @@
 // The fault or repair itself: what it affects, before anything in the cluster has detected it.
-import { defineTexts, type Sentence, withDetails } from '#actions/text.ts';
+import { defineTexts, type Sentence, withDetails } from '#text/text.ts';
 import { isActive, isReady } from '#api/core/pod-state.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
-import { refOf } from '../../view/catalog.ts';
-import { leaseModel } from '../../closeups/control-plane/lease.ts';
-import { isUsersPod, podsOn, outageOf } from '../../closeups/match/nodes.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
-import { elected } from '../../closeups/subject.ts';
-import { sidesOf } from '../../history/network-rules.ts';
-import type { TracedEvent } from '../../history/describe-event.ts';
-import { forecastOutside } from '../../diagnosis/impact.ts';
-import { bootMsOf, effectsOf, machinesNamedBy, type Effect } from '../effects/effect.ts';
-import { programOf } from '../effects/read-effect.ts';
-import { isComponent } from '../attribution/restarts.ts';
+import { refOf } from '../../../model/catalog.ts';
+import { leaseModel } from '../../../model/closeups/control-plane/lease.ts';
+import { isUsersPod, podsOn, outageOf } from '../../../model/closeups/match/nodes.ts';
+import type { Snapshot } from '../../../model/snapshot.ts';
+import { elected } from '../../../model/closeups/subject.ts';
+import { sidesOf } from '../../../record/network-rules.ts';
+import type { TracedEvent } from '../../../record/describe-event.ts';
+import { forecastOutside } from '../../../judge/diagnosis/impact.ts';
+import {
+  bootMsOf,
+  effectsOf,
+  machinesNamedBy,
+  type Effect,
+} from '../../../judge/effects/effect.ts';
+import { programOf } from '../../../judge/effects/read-effect.ts';
+import { isComponent } from '../../../judge/attribution/restarts.ts';
 import { sentenceAbout, justBefore, defineExplainer, lastOf, type Draft } from '../explainer.ts';
-import { shortList, shortMachine } from '../../history/names.ts';
+import { shortList, shortMachine } from '../../../record/names.ts';
 import { machineElementId, componentElementId } from '../story.ts';
-import { findEmptyEtcd } from '../../diagnosis/cluster-rules/etcd-started-empty.ts';
+import { findEmptyEtcd } from '../../../judge/diagnosis/cluster-rules/etcd-started-empty.ts';
 import { siblingGapMs } from '../outline.ts';
 import { faultSteps, repairSteps } from './fault-kinds.ts';
-import { factsOf } from '../../facts/facts.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 import { terms } from './kinds.ts';
 
 const texts = defineTexts('explain.faults', {

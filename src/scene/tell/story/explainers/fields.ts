@@ -1,17 +1,17 @@
 // What the fields of a manifest mean. Many take effect later or inside a container, so no event
 // shows them.
-import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
+import { defineTexts, verbatim, type Sentence } from '#text/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { findKindDefinition } from '#api/meta/structure.ts';
-import { templateFields } from '../../view/relations.ts';
-import { diffFields } from '../../closeups/change.ts';
-import { ofType } from '../../view/snapshot.ts';
-import { effectsOf, isHelmRecord, type Effect } from '../effects/effect.ts';
+import { templateFields } from '../../../model/relations.ts';
+import { diffFields } from '../../../model/closeups/change.ts';
+import { ofType } from '../../../model/snapshot.ts';
+import { effectsOf, isHelmRecord, type Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, isInFocus, type Draft, type StoryContext } from '../explainer.ts';
-import { shortList, spokenName } from '../../history/names.ts';
-import { namesField } from '../../view/request.ts';
+import { shortList, spokenName } from '../../../record/names.ts';
+import { namesField } from '../../../record/request.ts';
 import { paginate, sectionsOf, type Section } from '../reference/sections.ts';
-import { withoutUsual } from '../../closeups/usual-values.ts';
+import { withoutUsual } from '../../../model/closeups/usual-values.ts';
 
 const texts = defineTexts('explain.fields', {
   sets: '{{kind}} {{name}} sets {{fields, and}}.',

@@ -1,10 +1,10 @@
 // What Helm does on the user's machine, and how it records a release.
-import { defineTexts } from '#actions/text.ts';
-import { chartModel } from '../../closeups/configuration/chart.ts';
-import { refOf } from '../../view/catalog.ts';
-import { effectsOf, isHelmRecord } from '../effects/effect.ts';
+import { defineTexts } from '#text/text.ts';
+import { chartModel } from '../../../model/closeups/configuration/chart.ts';
+import { refOf } from '../../../model/catalog.ts';
+import { effectsOf, isHelmRecord } from '../../../judge/effects/effect.ts';
 import { defineExplainer, type StoryContext } from '../explainer.ts';
-import { errorOf, hasFailed, printedBy } from '../printed.ts';
+import { errorOf, hasFailed, printedBy } from '../../../judge/effects/printed.ts';
 import { commandCloseUp, otherPrograms } from './client.ts';
 
 const texts = defineTexts('explain.helm', {

@@ -1,9 +1,9 @@
 // What a component is not doing yet, and what it is waiting for. That is often the lesson.
-import { defineTexts } from '#actions/text.ts';
-import { shortPod } from '../../history/names.ts';
+import { defineTexts } from '#text/text.ts';
+import { shortPod } from '../../../record/names.ts';
 import { defineExplainer, isInFocus } from '../explainer.ts';
-import { ofKeptPods, ofWaitForPod } from '../../settings/rollouts.ts';
-import { parseRef } from '../../view/catalog.ts';
+import { ofKeptPods, ofWaitForPod } from '../../../judge/settings/rollouts.ts';
+import { parseRef } from '../../../model/catalog.ts';
 import type { Deployment } from '#api/generated/apps-v1.ts';
 
 const texts = defineTexts('explain.hold', {

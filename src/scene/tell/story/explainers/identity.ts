@@ -1,6 +1,6 @@
 // Who the API server takes a client to be, and why it rejects a certificate or a token.
-import { defineTexts } from '#actions/text.ts';
-import { identityModel } from '../../closeups/control-plane/identity.ts';
+import { defineTexts } from '#text/text.ts';
+import { identityModel } from '../../../model/closeups/control-plane/identity.ts';
 import { defineExplainer } from '../explainer.ts';
 import { terms } from './kinds.ts';
 

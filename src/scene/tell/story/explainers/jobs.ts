@@ -1,8 +1,8 @@
 // Jobs count completions, and CronJobs create Jobs on a schedule.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { CronJob, Job } from '#api/generated/batch-v1.ts';
-import { nextRunOf } from '../../apps/cards.ts';
-import { isAction, versionsOf } from '../effects/effect.ts';
+import { nextRunOf } from '../../../model/apps/cards.ts';
+import { isAction, versionsOf } from '../../../judge/effects/effect.ts';
 import { defineExplainer, lastOf, nameOf, offerKubectl } from '../explainer.ts';
 import { stateStep } from '../states/states.ts';
 import { kindTerms } from './kinds.ts';

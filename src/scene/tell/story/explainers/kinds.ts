@@ -1,5 +1,5 @@
 // Short definitions of the common kinds, and of the terms that several explainers use.
-import { defineTexts, type Sentence, findSentence } from '#actions/text.ts';
+import { defineTexts, type Sentence, findSentence } from '#text/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { findKindDefinition } from '#api/meta/structure.ts';
 import { describeField } from '../reference/sections.ts';

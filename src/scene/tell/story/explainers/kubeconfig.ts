@@ -1,7 +1,7 @@
 // An edit of the kubeconfig changes where later commands go, and as whom.
-import { defineTexts } from '#actions/text.ts';
-import { fitLines } from '../../closeups/annotated.ts';
-import { diffFields } from '../../closeups/change.ts';
+import { defineTexts } from '#text/text.ts';
+import { fitLines } from '../../../model/closeups/annotated.ts';
+import { diffFields } from '../../../model/closeups/change.ts';
 import { defineExplainer, lastOf } from '../explainer.ts';
 import { terms } from './kinds.ts';
 

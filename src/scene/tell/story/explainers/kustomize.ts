@@ -1,9 +1,9 @@
 // Kustomize builds objects on the user's machine, before anything is sent.
-import { defineTexts } from '#actions/text.ts';
-import { fitLines, maxRows, rowsOf } from '../../closeups/annotated.ts';
+import { defineTexts } from '#text/text.ts';
+import { fitLines, maxRows, rowsOf } from '../../../model/closeups/annotated.ts';
 import { defineExplainer } from '../explainer.ts';
-import { shortList } from '../../history/names.ts';
-import { outputOf } from '../printed.ts';
+import { shortList } from '../../../record/names.ts';
+import { outputOf } from '../../../judge/effects/printed.ts';
 
 const texts = defineTexts('explain.kustomize', {
   builds: 'Kustomize builds {{names, and}}.',

@@ -1,10 +1,10 @@
 // A label does nothing by itself. This shows what a selector for it would match.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { labelTexts } from '../../closeups/match/table.ts';
-import { effectsOf, type Effect } from '../effects/effect.ts';
+import { labelTexts } from '../../../model/closeups/match/table.ts';
+import { effectsOf, type Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, lastOf, nameOf } from '../explainer.ts';
-import { shortList, spokenName } from '../../history/names.ts';
+import { shortList, spokenName } from '../../../record/names.ts';
 
 const texts = defineTexts('explain.labels', {
   matches: 'The selector `{{selector}}` now matches {{names, and}}.',

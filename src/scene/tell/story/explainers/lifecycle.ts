@@ -1,9 +1,9 @@
 // The side effects of creating or deleting an owner or a namespace.
-import { defineTexts } from '#actions/text.ts';
-import { parseRef } from '../../view/catalog.ts';
-import { isUsersPod, podsOn } from '../../closeups/match/nodes.ts';
-import { kindAndName } from '../../closeups/match/objects.ts';
-import { effectsOf, isAction, type Effect } from '../effects/effect.ts';
+import { defineTexts } from '#text/text.ts';
+import { parseRef } from '../../../model/catalog.ts';
+import { isUsersPod, podsOn } from '../../../model/closeups/match/nodes.ts';
+import { kindAndName } from '../../../model/closeups/match/objects.ts';
+import { effectsOf, isAction, type Effect } from '../../../judge/effects/effect.ts';
 import {
   kindsAndNamesOf,
   sentenceAbout,
@@ -11,7 +11,7 @@ import {
   deletionOf,
   objectsOf,
 } from '../explainer.ts';
-import { shortList, shortMachine } from '../../history/names.ts';
+import { shortList, shortMachine } from '../../../record/names.ts';
 import { isBuiltIn } from './removal.ts';
 import { terms } from './kinds.ts';
 

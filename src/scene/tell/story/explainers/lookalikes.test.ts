@@ -1,8 +1,8 @@
 // Cases that resemble the usual one, but in which an explainer's usual sentence would be false.
 import { describe, expect, it } from 'vitest';
-import { verbatim } from '#actions/text.ts';
-import { LiteralHistory, ownedBy } from '../../closeups/testing/literal-history.ts';
-import type { Effect } from '../effects/effect.ts';
+import { verbatim } from '#text/text.ts';
+import { LiteralHistory, ownedBy } from '../../../model/closeups/testing/literal-history.ts';
+import type { Effect } from '../../../judge/effects/effect.ts';
 import type { Explainer, Group, StoryContext } from '../explainer.ts';
 import { say } from '../testing/words.ts';
 import { unstoredWrite } from './api-read.ts';

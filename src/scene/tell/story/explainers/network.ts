@@ -1,28 +1,28 @@
 // A command's network requests, and its streams to a pod. Each hop of the `path` close-up is a step.
 import { parseAddress } from '#wire/address.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { isolates } from '#api/networking/policy-rules.ts';
-import { enforcesPolicies } from '../../view/add-ons.ts';
-import { podsOn } from '../../closeups/match/nodes.ts';
+import { enforcesPolicies } from '../../../model/add-ons.ts';
+import { podsOn } from '../../../model/closeups/match/nodes.ts';
 import {
   describeArrival,
   pathModel,
   streams,
   type HopKind,
   type Stop,
-} from '../../closeups/network/path.ts';
-import type { Call } from '../../closeups/subject.ts';
+} from '../../../model/closeups/network/path.ts';
+import type { Call } from '../../../model/closeups/subject.ts';
 import type { Beat } from '../beats.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import type { Snapshot } from '../../../model/snapshot.ts';
 import { aboutStandIn } from '../states/workloads.ts';
-import { effectsOf, hasType, type Effect } from '../effects/effect.ts';
-import { programOf } from '../effects/read-effect.ts';
+import { effectsOf, hasType, type Effect } from '../../../judge/effects/effect.ts';
+import { programOf } from '../../../judge/effects/read-effect.ts';
 import { defineExplainer, keyOf, lastOf, type Draft, type StoryContext } from '../explainer.ts';
 import { actorElementId, apiServerElementId, arrow } from '../step.ts';
 import { machineElementId, componentElementId, podElementId } from '../story.ts';
-import { shortList, shortMachine, shortPod } from '../../history/names.ts';
-import { printedBy } from '../printed.ts';
+import { shortList, shortMachine, shortPod } from '../../../record/names.ts';
+import { printedBy } from '../../../judge/effects/printed.ts';
 import { commandCloseUp } from './client.ts';
 import { kindTerms } from './kinds.ts';
 

@@ -1,8 +1,8 @@
 // A node's conditions, as reported by its kubelet or inferred by the node controller.
-import { defineTexts } from '#actions/text.ts';
-import { refOf } from '../../view/catalog.ts';
-import { ofType } from '../../view/snapshot.ts';
-import { effectsOf, versionsOf, type Effect } from '../effects/effect.ts';
+import { defineTexts } from '#text/text.ts';
+import { refOf } from '../../../model/catalog.ts';
+import { ofType } from '../../../model/snapshot.ts';
+import { effectsOf, versionsOf, type Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, objectsOf } from '../explainer.ts';
 import { siblingGapMs } from '../outline.ts';
 

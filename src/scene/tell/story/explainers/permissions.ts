@@ -1,17 +1,17 @@
 // RBAC objects do nothing by themselves. They only affect what someone is allowed to do afterward.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { RoleBinding } from '#api/generated/rbac-v1.ts';
 import type { Labels } from '#api/meta/labels.ts';
-import { valueAt } from '../../view/relations.ts';
-import { accessModel, requesterOf } from '../../closeups/control-plane/access.ts';
-import { ofType, type Snapshot } from '../../view/snapshot.ts';
-import type { Effect } from '../effects/effect.ts';
+import { accessModel, requesterOf } from '../../../model/closeups/control-plane/access.ts';
+import { ofType, type Snapshot } from '../../../model/snapshot.ts';
+import type { Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, lastOf, type StoryContext } from '../explainer.ts';
 import { labelOf, rbacTexts } from '../states/access.ts';
 import type { ObjectState } from '../states/state.ts';
 import { stateOf } from '../states/states.ts';
 import { apiServerElementId } from '../step.ts';
 import { kindTerms } from './kinds.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('explain.permissions', {
   allowed: 'An RBAC rule allows {{user}} to {{verb}} {{resource}}.',

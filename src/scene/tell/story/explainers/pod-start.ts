@@ -1,9 +1,9 @@
 // The kubelet starts a pod: volumes, sandbox, images, containers, readiness.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { isReady, isTerminating } from '#api/core/pod-state.ts';
 import type { Pod, Container } from '#api/generated/core-v1.ts';
-import { describeProbe } from '../../apps/pod-interior.ts';
-import { effectsOf, versionsOf, type Effect } from '../effects/effect.ts';
+import { describeProbe } from '../../../model/apps/pod-interior.ts';
+import { effectsOf, versionsOf, type Effect } from '../../../judge/effects/effect.ts';
 import {
   latestOf,
   defineExplainer,
@@ -17,16 +17,16 @@ import {
   type Draft,
   type StoryContext,
 } from '../explainer.ts';
-import { shortImage, shortList, shortMachine, shortPod } from '../../history/names.ts';
-import { messageLabels } from '../../view/message-kinds.ts';
+import { shortImage, shortList, shortMachine, shortPod } from '../../../record/names.ts';
+import { messageLabels } from '../../../record/message-kinds.ts';
 import { actorElementId, apiServerElementId, arrow } from '../step.ts';
 import { aboutStandIn } from '../states/workloads.ts';
 import { machineElementId, componentElementId, podElementId, type Arrow } from '../story.ts';
 import { isSameImage } from '#wire/images/image-name.ts';
 import { pauseMs } from '../outline.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import { hasWaitedForRepair } from './blocked.ts';
-import { ofFailedPull } from '../../settings/containers.ts';
+import { ofFailedPull } from '../../../judge/settings/containers.ts';
 import { terms } from './kinds.ts';
 
 const texts = defineTexts('explain.pod-start', {

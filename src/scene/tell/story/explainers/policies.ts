@@ -1,17 +1,17 @@
 // Objects that only affect later traffic or requests: policies, budgets, quotas and new resource
 // types.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { parseRef } from '../../view/catalog.ts';
-import { valueAt } from '../../view/relations.ts';
+import { parseRef } from '../../../model/catalog.ts';
 import { summarizeWrite } from '../cause-tree.ts';
-import { effectsOf, versionsOf } from '../effects/effect.ts';
+import { effectsOf, versionsOf } from '../../../judge/effects/effect.ts';
 import { defineExplainer, lastOf, nameOf } from '../explainer.ts';
 import { policyDirections, selectedByPolicy } from '../states/policies.ts';
 import { stateStep } from '../states/states.ts';
 import { podElementId } from '../story.ts';
 import { kindTerms } from './kinds.ts';
-import { securityTable } from '../../closeups/match/pod-security.ts';
+import { securityTable } from '../../../model/closeups/match/pod-security.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('explain.policies', {
   security: 'From now on, new pods in {{name}} must meet the `{{level}}` standard.',

@@ -1,12 +1,12 @@
 // Leader election among etcd members.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { Effect } from '../effects/effect.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { Effect } from '../../../judge/effects/effect.ts';
 import { justBefore, defineExplainer, type StoryContext } from '../explainer.ts';
-import { shortMachine } from '../../history/names.ts';
+import { shortMachine } from '../../../record/names.ts';
 import { actorElementId, arrow } from '../step.ts';
 import { componentElementId } from '../story.ts';
-import { factsOf } from '../../facts/facts.ts';
-import { messageLabels } from '../../view/message-kinds.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
+import { messageLabels } from '../../../record/message-kinds.ts';
 import type { StepKind } from '../step-kinds.ts';
 
 const texts = defineTexts('explain.raft', {

@@ -1,15 +1,15 @@
 // What a read returned: the columns of a table, or the fields of an object.
-import { defineTexts, verbatim } from '#actions/text.ts';
+import { defineTexts, verbatim } from '#text/text.ts';
 import { isKubernetesGroup } from '#api/meta/well-known.ts';
 import type { Event } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { isSystemNamespace } from '../../view/application.ts';
-import { refOf, type Ref } from '../../view/catalog.ts';
-import { fitLines, shorten } from '../../closeups/annotated.ts';
-import type { ApiResult } from '../effects/api-result.ts';
-import { effectsOf, type Effect } from '../effects/effect.ts';
+import { isSystemNamespace } from '../../../model/application.ts';
+import { refOf, type Ref } from '../../../model/catalog.ts';
+import { fitLines, shorten } from '../../../model/closeups/annotated.ts';
+import type { ApiResult } from '../../../judge/effects/api-result.ts';
+import { effectsOf, type Effect } from '../../../judge/effects/effect.ts';
 import type { Draft, StoryContext } from '../explainer.ts';
-import { spokenName } from '../../history/names.ts';
+import { spokenName } from '../../../record/names.ts';
 import { kindTerms } from './kinds.ts';
 import { describeColumn } from '../reference/columns.ts';
 import { sectionsOf, type Section } from '../reference/sections.ts';
@@ -17,7 +17,7 @@ import { stateStep } from '../states/states.ts';
 import { elementIdOf } from '../step.ts';
 import { otherPrograms } from './client.ts';
 import { sectionSteps, wellKnown } from './fields.ts';
-import { withoutUsual } from '../../closeups/usual-values.ts';
+import { withoutUsual } from '../../../model/closeups/usual-values.ts';
 
 const texts = defineTexts('explain.read-result', {
   none: 'kubectl finds no {{resource}}.',

@@ -1,12 +1,12 @@
 // A request from any client that the API server rejects. The reason comes from the stage that
 // rejected it.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { isTerminating } from '#api/core/pod-state.ts';
 import type { Namespace, Pod, ResourceQuota } from '#api/generated/core-v1.ts';
-import { refOf } from '../../view/catalog.ts';
-import { kindAndName } from '../../closeups/match/objects.ts';
-import { strictErrorsIn } from '../../view/strict-errors.ts';
-import { effectsOf, type Effect } from '../effects/effect.ts';
+import { refOf } from '../../../model/catalog.ts';
+import { kindAndName } from '../../../model/closeups/match/objects.ts';
+import { strictErrorsIn } from '../../../model/strict-errors.ts';
+import { effectsOf, type Effect } from '../../../judge/effects/effect.ts';
 import {
   defineExplainer,
   nameOf,
@@ -14,8 +14,8 @@ import {
   type Group,
   type StoryContext,
 } from '../explainer.ts';
-import { shortMachine, shortPod } from '../../history/names.ts';
-import { errorOf } from '../printed.ts';
+import { shortMachine, shortPod } from '../../../record/names.ts';
+import { errorOf } from '../../../judge/effects/printed.ts';
 import { kindTerms } from './kinds.ts';
 import { isToldByClient } from './client.ts';
 import { rbacTexts } from '../states/access.ts';

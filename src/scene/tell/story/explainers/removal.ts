@@ -1,8 +1,8 @@
 // What stops applying when the user deletes an object that controls no pods.
-import { defineText, defineTexts } from '#actions/text.ts';
-import { kindAndName } from '../../closeups/match/objects.ts';
+import { defineText, defineTexts } from '#text/text.ts';
+import { kindAndName } from '../../../model/closeups/match/objects.ts';
 import { defineExplainer, deletionOf, nameOf } from '../explainer.ts';
-import { isAction, isHelmRecord, type Effect } from '../effects/effect.ts';
+import { isAction, isHelmRecord, type Effect } from '../../../judge/effects/effect.ts';
 
 const texts = defineTexts('explain.removal', {
   HorizontalPodAutoscaler: 'This HPA no longer changes the number of replicas.',

@@ -1,11 +1,10 @@
 // Workload controllers create and delete pods until the current state matches the desired state.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { parseRef, refOf } from '../../view/catalog.ts';
-import { valueAt } from '../../view/relations.ts';
-import { loopModel } from '../../closeups/control-plane/loop.ts';
-import { daemonSetTable } from '../../closeups/match/nodes.ts';
-import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
+import { parseRef, refOf } from '../../../model/catalog.ts';
+import { loopModel } from '../../../model/closeups/control-plane/loop.ts';
+import { daemonSetTable } from '../../../model/closeups/match/nodes.ts';
+import { effectsOf, isAction, versionsOf, type Effect } from '../../../judge/effects/effect.ts';
 import {
   defineExplainer,
   isInFocus,
@@ -16,9 +15,10 @@ import {
 } from '../explainer.ts';
 import { pauseMs } from '../outline.ts';
 import { kindTerms } from './kinds.ts';
-import { sameJson } from '#api/meta/equality.ts';
-import { ofDaemonUpdate } from '../../settings/rollouts.ts';
+import { sameJson } from '#lib/equality.ts';
+import { ofDaemonUpdate } from '../../../judge/settings/rollouts.ts';
 import type { DaemonSet } from '#api/generated/apps-v1.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('explain.replicas', {
   tooFew:

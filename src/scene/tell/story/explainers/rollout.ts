@@ -1,13 +1,12 @@
 // The Deployment controller manages ReplicaSets, and the autoscaler manages the replica count.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Deployment, ReplicaSet } from '#api/generated/apps-v1.ts';
-import { sameJson } from '#api/meta/equality.ts';
+import { sameJson } from '#lib/equality.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { findProblems } from '../../diagnosis/find-problems.ts';
-import { parseRef, type Ref } from '../../view/catalog.ts';
-import { valueAt } from '../../view/relations.ts';
-import { rolloutModel } from '../../closeups/workloads/rollout.ts';
-import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
+import { findProblems } from '../../../judge/diagnosis/find-problems.ts';
+import { parseRef, type Ref } from '../../../model/catalog.ts';
+import { rolloutModel } from '../../../model/closeups/workloads/rollout.ts';
+import { effectsOf, isAction, versionsOf, type Effect } from '../../../judge/effects/effect.ts';
 import {
   defineExplainer,
   justBefore,
@@ -21,16 +20,17 @@ import { kindTerms } from './kinds.ts';
 import type { Decision } from '#programs/control-plane/kube-controller-manager/events.ts';
 import { stateStep } from '../states/states.ts';
 import { aboutStandIn } from '../states/workloads.ts';
-import { shortList } from '../../history/names.ts';
-import { ofAutoscaling } from '../../settings/autoscaling.ts';
+import { shortList } from '../../../record/names.ts';
+import { ofAutoscaling } from '../../../judge/settings/autoscaling.ts';
 import {
   ofFinishedRollout,
   ofPartition,
   ofScaleDown,
   ofSurge,
   setsOf,
-} from '../../settings/rollouts.ts';
-import type { Setting } from '../../settings/setting.ts';
+} from '../../../judge/settings/rollouts.ts';
+import type { Setting } from '../../../judge/settings/setting.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('explain.rollout', {
   first: 'The Deployment controller sees the new Deployment and creates a ReplicaSet.',

@@ -1,12 +1,18 @@
 // The scheduler filters and scores nodes, and may preempt pods.
-import { defineTexts, type Sentence, findSentence } from '#actions/text.ts';
+import { defineTexts, type Sentence, findSentence } from '#text/text.ts';
 import type { Node } from '#api/generated/core-v1.ts';
 import {
   choiceModel,
   type ChoiceModel,
   type FeasibleNode,
-} from '../../closeups/control-plane/choice.ts';
-import { effectsOf, hasType, isAction, versionsOf, type Effect } from '../effects/effect.ts';
+} from '../../../model/closeups/control-plane/choice.ts';
+import {
+  effectsOf,
+  hasType,
+  isAction,
+  versionsOf,
+  type Effect,
+} from '../../../judge/effects/effect.ts';
 import {
   latestOf,
   defineExplainer,
@@ -18,14 +24,14 @@ import {
   type Group,
   type StoryContext,
 } from '../explainer.ts';
-import { shortList, shortMachine, shortPod } from '../../history/names.ts';
-import { messageLabels } from '../../view/message-kinds.ts';
+import { shortList, shortMachine, shortPod } from '../../../record/names.ts';
+import { messageLabels } from '../../../record/message-kinds.ts';
 import { actorElementId, apiServerElementId, arrow } from '../step.ts';
 import { machineElementId, podElementId } from '../story.ts';
 import { describePodSeen, watchOfPod } from './pod-start.ts';
-import { ofPreemption } from '../../settings/eviction.ts';
-import { ofToleration, ofUnschedulable } from '../../settings/scheduling.ts';
-import { momentTexts } from '../../history/moments.ts';
+import { ofPreemption } from '../../../judge/settings/eviction.ts';
+import { ofToleration, ofUnschedulable } from '../../../judge/settings/scheduling.ts';
+import { momentTexts } from '../../../record/moments.ts';
 
 const texts = defineTexts('explain.scheduling', {
   filters: 'The scheduler finds that {{feasible}} of {{total, node|nodes}} can run {{pod}}.',

@@ -1,13 +1,18 @@
 // How a Service tracks its pods: its address, its endpoints, and the rules on each node.
 import { serviceOfRule } from '#wire/address.ts';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { isReady } from '#api/core/pod-state.ts';
 import type { Service } from '#api/generated/core-v1.ts';
-import { parseRef } from '../../view/catalog.ts';
-import { kindAndName } from '../../closeups/match/objects.ts';
-import { serviceModel } from '../../closeups/network/service.ts';
-import { serviceTable } from '../../closeups/match/selectors.ts';
-import { effectsOf, endpointChange, versionsOf, type Effect } from '../effects/effect.ts';
+import { parseRef } from '../../../model/catalog.ts';
+import { kindAndName } from '../../../model/closeups/match/objects.ts';
+import { serviceModel } from '../../../model/closeups/network/service.ts';
+import { serviceTable } from '../../../model/closeups/match/selectors.ts';
+import {
+  effectsOf,
+  endpointChange,
+  versionsOf,
+  type Effect,
+} from '../../../judge/effects/effect.ts';
 import {
   defineExplainer,
   deletedByUser,
@@ -16,13 +21,13 @@ import {
   nameOf,
   type StoryContext,
 } from '../explainer.ts';
-import { shortAddress, shortPod } from '../../history/names.ts';
+import { shortAddress, shortPod } from '../../../record/names.ts';
 import { aboutExposure, exposureOf } from '../states/network.ts';
 import { stateStep } from '../states/states.ts';
 import { kindTerms } from './kinds.ts';
-import { listByRank } from '../../view/subject.ts';
-import { ofEmptyService } from '../../settings/services.ts';
-import { externalAddressOf } from '../../view/sites.ts';
+import { listByRank } from '../../../model/subject.ts';
+import { ofEmptyService } from '../../../judge/settings/services.ts';
+import { externalAddressOf } from '../../../model/sites.ts';
 
 const texts = defineTexts('explain.services', {
   ClusterIP: 'Service {{name}} has the virtual IP {{address}}.',

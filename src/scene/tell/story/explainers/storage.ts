@@ -1,17 +1,17 @@
 // Claims and volumes: waiting, provisioning, binding and reclaiming.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { refOf, type Ref } from '../../view/catalog.ts';
-import { valueAt } from '../../view/relations.ts';
-import { withoutUsual } from '../../closeups/usual-values.ts';
+import { refOf, type Ref } from '../../../model/catalog.ts';
+import { withoutUsual } from '../../../model/closeups/usual-values.ts';
 import { summarizeWrite } from '../cause-tree.ts';
-import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
+import { effectsOf, isAction, versionsOf, type Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, nameOf } from '../explainer.ts';
 import { stateStep } from '../states/states.ts';
 import { sectionsOf } from '../reference/sections.ts';
 import { sectionSteps } from './fields.ts';
 import { kindTerms } from './kinds.ts';
 import { bindCompleted } from '#api/core/volume-match.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('explain.storage', {
   perPod: "The {{actor, part}} creates the pod's own claim, {{name}}.",

@@ -1,18 +1,18 @@
 // Taints and taint-based eviction, whether the user or the node controller added the taint.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { isActive, isTerminating } from '#api/core/pod-state.ts';
 import { tolerates } from '#api/core/tolerations.ts';
 import type { Node, Pod, Taint } from '#api/generated/core-v1.ts';
-import { refOf } from '../../view/catalog.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import { refOf } from '../../../model/catalog.ts';
+import type { Snapshot } from '../../../model/snapshot.ts';
 import {
   formatTaint,
   shortTaint,
   isUsersPod,
   podsOn,
   stayMsOf,
-} from '../../closeups/match/nodes.ts';
-import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
+} from '../../../model/closeups/match/nodes.ts';
+import { effectsOf, isAction, versionsOf, type Effect } from '../../../judge/effects/effect.ts';
 import {
   sentenceAbout,
   defineExplainer,
@@ -21,11 +21,11 @@ import {
   offerKubectl,
   type StoryContext,
 } from '../explainer.ts';
-import { shortMachine } from '../../history/names.ts';
+import { shortMachine } from '../../../record/names.ts';
 import { withLostData, didEvict, offerUncordon } from './evictions.ts';
 import { kindTerms } from './kinds.ts';
 import { elementIdOf } from '../step.ts';
-import { ofToleration, ofWaitOnNode } from '../../settings/eviction.ts';
+import { ofToleration, ofWaitOnNode } from '../../../judge/settings/eviction.ts';
 
 const texts = defineTexts('explain.taints', {
   blocks: "New pods can't be scheduled on {{node}} unless they tolerate `{{taint}}`.",

@@ -1,31 +1,31 @@
 // Why visitors' requests fail, and when they succeed again. `causes/` finds where a request stopped.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { isTerminating } from '#api/core/pod-state.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import type { KernelEvent } from '#kernel/world.ts';
-import type { Entry } from '../../view/catalog.ts';
-import { routerOf, type FailedCall } from '../../causes/failed-requests.ts';
-import { affectsLink } from '../../history/network-rules.ts';
-import { outageOf } from '../../closeups/match/nodes.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
-import type { Call } from '../../closeups/subject.ts';
-import { placeOf } from '../effects/traffic-watch.ts';
+import type { Entry } from '../../../model/catalog.ts';
+import { routerOf, type FailedCall } from '../../../model/causes/failed-requests.ts';
+import { affectsLink } from '../../../record/network-rules.ts';
+import { outageOf } from '../../../model/closeups/match/nodes.ts';
+import type { Snapshot } from '../../../model/snapshot.ts';
+import type { Call } from '../../../model/closeups/subject.ts';
+import { placeOf } from '../../../judge/effects/traffic-watch.ts';
 import { defineExplainer, nameOf, type Draft } from '../explainer.ts';
-import { shortList, shortMachine } from '../../history/names.ts';
+import { shortList, shortMachine } from '../../../record/names.ts';
 import { elementIdOf } from '../step.ts';
 import { machineElementId } from '../story.ts';
 import { kindTerms } from './kinds.ts';
-import { pathModel } from '../../closeups/network/path.ts';
-import { ofAutoscaling } from '../../settings/autoscaling.ts';
-import { ofLimit } from '../../settings/containers.ts';
+import { pathModel } from '../../../model/closeups/network/path.ts';
+import { ofAutoscaling } from '../../../judge/settings/autoscaling.ts';
+import { ofLimit } from '../../../judge/settings/containers.ts';
 import {
   ofClosedPort,
   ofStoppedCall,
   ofTargetPort,
   ofUnevenLoad,
-} from '../../settings/services.ts';
-import { sourceOfPod, type Setting } from '../../settings/setting.ts';
-import { factsOf } from '../../facts/facts.ts';
+} from '../../../judge/settings/services.ts';
+import { sourceOfPod, type Setting } from '../../../judge/settings/setting.ts';
+import { factsOf } from '../../../model/facts/facts.ts';
 
 const texts = defineTexts('explain.traffic', {
   onlyOff:

@@ -1,7 +1,7 @@
 // What becomes of a command's request that still had no answer at a repair.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { RequestOutcome } from '../effects/effect.ts';
-import { isLateWrite, senderNameOf } from '../effects/unanswered.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { RequestOutcome } from '../../../judge/effects/effect.ts';
+import { isLateWrite, senderNameOf } from '../../../judge/effects/unanswered.ts';
 import { defineExplainer } from '../explainer.ts';
 import { machineElementId } from '../story.ts';
 import { resumeMs } from './blocked.ts';

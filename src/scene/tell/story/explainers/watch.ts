@@ -1,10 +1,10 @@
 // The rows that `kubectl get --watch` prints after its first table.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { fitLines, shorten } from '../../closeups/annotated.ts';
-import type { ApiResult } from '../effects/api-result.ts';
-import { hasType, type Effect } from '../effects/effect.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { fitLines, shorten } from '../../../model/closeups/annotated.ts';
+import type { ApiResult } from '../../../judge/effects/api-result.ts';
+import { hasType, type Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, type StoryContext } from '../explainer.ts';
-import { spokenName } from '../../history/names.ts';
+import { spokenName } from '../../../record/names.ts';
 import { elementIdOf } from '../step.ts';
 import { cellLines, refsIn } from './read-result.ts';
 

@@ -1,6 +1,6 @@
 // What the columns of `kubectl get` mean. A key is `Kind Column`, or `Column` for any kind.
 // Generic names such as Ready always have a kind, because custom resources use them differently.
-import { defineTexts, type Sentence, findSentence } from '#actions/text.ts';
+import { defineTexts, type Sentence, findSentence } from '#text/text.ts';
 
 const columnTexts = defineTexts('column', {
   'Pod Ready': "Ready containers out of the pod's total.",

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatText } from '#actions/formats.ts';
+import { formatText } from '#text/formats.ts';
 import { fieldDescription, fieldTexts } from './fields.ts';
 
 it('describes a field with a text that translators get', () => {

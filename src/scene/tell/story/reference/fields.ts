@@ -1,5 +1,5 @@
 // What an API field does. The English is what `kubectl explain` prints.
-import type { SingleText } from '#actions/text.ts';
+import type { SingleText } from '#text/text.ts';
 import { allDescriptions, ownDescription } from '#api/meta/own-descriptions.ts';
 
 const keyOf = (definition: string, field: string): string =>

@@ -1,6 +1,6 @@
 // What the columns mean in tables that kubectl builds itself, keyed by `command COLUMN`.
-import { defineTexts } from '#actions/text.ts';
-import type { AnnotatedLine } from '../../closeups/annotated.ts';
+import { defineTexts } from '#text/text.ts';
+import type { AnnotatedLine } from '../../../model/closeups/annotated.ts';
 
 const texts = defineTexts('printed-column', {
   'api-resources NAME': 'The plural name, used in commands and in RBAC rules.',

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ApiObject } from '#api/meta/object.ts';
-import { maxRows, rowsOf } from '../../closeups/annotated.ts';
+import { maxRows, rowsOf } from '../../../model/closeups/annotated.ts';
 import { describeField, paginate, sectionsOf } from './sections.ts';
-import { withoutUsual } from '../../closeups/usual-values.ts';
+import { withoutUsual } from '../../../model/closeups/usual-values.ts';
 
 const pod = (spec: object) =>
   ({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec }) as ApiObject;

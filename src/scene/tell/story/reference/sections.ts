@@ -1,14 +1,19 @@
 // Splits any object into its settings, and describes each of their fields using the API schema.
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { Shape } from '#api/meta/definition.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { findDefinition, findKindDefinition } from '#api/meta/structure.ts';
-import { valueAt } from '../../view/relations.ts';
-import { fitLines, maxRows, rowsOf, type AnnotatedLine } from '../../closeups/annotated.ts';
-import { diffFields, type DiffLine } from '../../closeups/change.ts';
+import {
+  fitLines,
+  maxRows,
+  rowsOf,
+  type AnnotatedLine,
+} from '../../../model/closeups/annotated.ts';
+import { diffFields, type DiffLine } from '../../../model/closeups/change.ts';
 import { fieldDescription } from './fields.ts';
 import { describeValue } from './values.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** One setting of an object, a pod template or a container, with everything nested in it. */
 export interface Section {

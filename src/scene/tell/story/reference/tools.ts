@@ -1,5 +1,5 @@
 // What common shell programs do, regardless of their flags.
-import { defineTexts, type Sentence, findSentence } from '#actions/text.ts';
+import { defineTexts, type Sentence, findSentence } from '#text/text.ts';
 
 const toolTexts = defineTexts('tool', {
   awk: '`awk` processes text line by line, often to pick columns.',

@@ -1,5 +1,5 @@
 // What a field's value means, for the fields that choose between a few behaviors.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 
 const texts = defineTexts('value', {
   'accessModes=ReadWriteOnce':

@@ -1,9 +1,9 @@
 // The states of RBAC objects and of certificate requests.
-import { defineTexts } from '#actions/text.ts';
-import { valueAt } from '../../view/relations.ts';
-import { accessModel } from '../../closeups/control-plane/access.ts';
+import { defineTexts } from '#text/text.ts';
+import { accessModel } from '../../../model/closeups/control-plane/access.ts';
 import { kindTerms } from '../explainers/kinds.ts';
 import type { DescribeState } from './state.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 export const rbacTexts = defineTexts('state.rbac', {
   grants: '{{subject}} has the permissions of {{role}} in namespace {{namespace}}.',

@@ -1,9 +1,9 @@
 // The states of nodes and namespaces.
-import { defineTexts } from '#actions/text.ts';
-import { isAlive } from '../../view/application.ts';
-import { fitLines } from '../../closeups/annotated.ts';
+import { defineTexts } from '#text/text.ts';
+import { isAlive } from '../../../model/application.ts';
+import { fitLines } from '../../../model/closeups/annotated.ts';
 import { kindTerms } from '../explainers/kinds.ts';
-import { shortMachine } from '../../history/names.ts';
+import { shortMachine } from '../../../record/names.ts';
 import type { DescribeState } from './state.ts';
 
 const texts = defineTexts('state.cluster', {

@@ -1,7 +1,7 @@
 // The state of a ConfigMap or Secret: which pods read it.
-import { defineTexts } from '#actions/text.ts';
-import { isSystemNamespace } from '../../view/application.ts';
-import { configModel } from '../../closeups/configuration/config.ts';
+import { defineTexts } from '#text/text.ts';
+import { isSystemNamespace } from '../../../model/application.ts';
+import { configModel } from '../../../model/closeups/configuration/config.ts';
 import type { DescribeState } from './state.ts';
 
 const texts = defineTexts('state.configuration', {

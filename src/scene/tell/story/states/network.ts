@@ -1,12 +1,12 @@
 // The states of Services and Ingresses: where they send traffic.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Service } from '#api/generated/core-v1.ts';
-import { fitLines, shorten } from '../../closeups/annotated.ts';
-import { serviceTable } from '../../closeups/match/selectors.ts';
+import { fitLines, shorten } from '../../../model/closeups/annotated.ts';
+import { serviceTable } from '../../../model/closeups/match/selectors.ts';
 import { kindTerms } from '../explainers/kinds.ts';
-import { shortList, shortPod } from '../../history/names.ts';
+import { shortList, shortPod } from '../../../record/names.ts';
 import type { DescribeState } from './state.ts';
-import { pathsOfIngress } from '../../view/relations.ts';
+import { pathsOfIngress } from '../../../model/relations.ts';
 
 const texts = defineTexts('state.network', {
   routes: 'Service {{name}} routes to {{names, pods}}.',

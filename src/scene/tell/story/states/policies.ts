@@ -1,15 +1,15 @@
 // The states of objects that only affect later traffic or requests.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
 import { matchesLabelSelector } from '#api/meta/labels.ts';
 import { directionsOf } from '#api/networking/policy-rules.ts';
-import { enforcesPolicies } from '../../view/add-ons.ts';
-import type { Entry } from '../../view/catalog.ts';
-import { policyTable } from '../../closeups/match/selectors.ts';
-import { allowedBy } from '../../closeups/network/path.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import { enforcesPolicies } from '../../../model/add-ons.ts';
+import type { Entry } from '../../../model/catalog.ts';
+import { policyTable } from '../../../model/closeups/match/selectors.ts';
+import { allowedBy } from '../../../model/closeups/network/path.ts';
+import type { Snapshot } from '../../../model/snapshot.ts';
 import { kindTerms } from '../explainers/kinds.ts';
-import { shortList } from '../../history/names.ts';
+import { shortList } from '../../../record/names.ts';
 import type { DescribeState, ObjectState } from './state.ts';
 
 const texts = defineTexts('state.policies', {

@@ -1,6 +1,6 @@
 // An object's state is what it does at one moment, in one sentence, with the close-up that shows why.
-import type { Entry, ObjectOf } from '../../view/catalog.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import type { Entry, ObjectOf } from '../../../model/catalog.ts';
+import type { Snapshot } from '../../../model/snapshot.ts';
 import type { Draft } from '../explainer.ts';
 
 export type ObjectState = Pick<Draft, 'sentence' | 'about' | 'closeUp' | 'object'>;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LiteralHistory, ownedBy } from '../../closeups/testing/literal-history.ts';
+import { LiteralHistory, ownedBy } from '../../../model/closeups/testing/literal-history.ts';
 import { say } from '../testing/words.ts';
 import { nameOfView } from '../views.ts';
 import { stateOf } from './states.ts';

@@ -1,7 +1,7 @@
 // The state of any object. It explains a read, and heads the summary of a write.
-import { parseRef, type Ref } from '../../view/catalog.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
-import type { Effect } from '../effects/effect.ts';
+import { parseRef, type Ref } from '../../../model/catalog.ts';
+import type { Snapshot } from '../../../model/snapshot.ts';
+import type { Effect } from '../../../judge/effects/effect.ts';
 import type { Draft, StoryContext } from '../explainer.ts';
 import { certificateState, permissionState } from './access.ts';
 import { namespaceState, nodeState } from './cluster.ts';

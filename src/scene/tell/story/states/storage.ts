@@ -1,10 +1,10 @@
 // The states of claims, volumes and storage classes.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { isDefaultStorageClass } from '#api/core/volume-match.ts';
-import { refOf } from '../../view/catalog.ts';
-import { usersOf, volumeModel } from '../../closeups/configuration/volume.ts';
+import { refOf } from '../../../model/catalog.ts';
+import { usersOf, volumeModel } from '../../../model/closeups/configuration/volume.ts';
 import { kindTerms } from '../explainers/kinds.ts';
-import { shortList, shortPod, spokenName } from '../../history/names.ts';
+import { shortList, shortPod, spokenName } from '../../../record/names.ts';
 import { describeValue } from '../reference/values.ts';
 import type { DescribeState } from './state.ts';
 

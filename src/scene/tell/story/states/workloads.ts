@@ -1,13 +1,13 @@
 // The states of pods and of the objects that manage them.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { isAlive, isReady } from '../../view/application.ts';
-import { refOf, type Entry } from '../../view/catalog.ts';
-import { daemonSetTable } from '../../closeups/match/nodes.ts';
-import { scalingModel } from '../../closeups/workloads/scaling.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
+import { isAlive, isReady } from '../../../model/application.ts';
+import { refOf, type Entry } from '../../../model/catalog.ts';
+import { daemonSetTable } from '../../../model/closeups/match/nodes.ts';
+import { scalingModel } from '../../../model/closeups/workloads/scaling.ts';
+import type { Snapshot } from '../../../model/snapshot.ts';
 import { kindTerms } from '../explainers/kinds.ts';
-import { shortImage, shortList, shortMachine, shortPod } from '../../history/names.ts';
+import { shortImage, shortList, shortMachine, shortPod } from '../../../record/names.ts';
 import type { DescribeState } from './state.ts';
 
 const texts = defineTexts('state.workloads', {

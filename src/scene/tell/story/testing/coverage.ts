@@ -4,7 +4,7 @@ import type { Event, Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { createRandom } from '#kernel/random.ts';
 import { newRun } from '#session/run/opening.ts';
-import { Workbench } from '../../apps/testing/workbench.ts';
+import { Workbench } from '../../../draw/apps/testing/workbench.ts';
 import type { Story } from '../story.ts';
 import { Witness } from './false-claims.ts';
 import { parseAction } from './play.ts';

@@ -1,9 +1,9 @@
 // Compares a step's sentence with its picture. The other checks compare each with the cluster.
 import { say } from './words.ts';
-import type { CloseUp } from '../../closeups/close-up.ts';
-import { spokenName } from '../../history/names.ts';
-import type { Scene } from '../../scene.ts';
-import { parseRef } from '../../view/catalog.ts';
+import type { CloseUp } from '../../../model/closeups/close-up.ts';
+import { spokenName } from '../../../record/names.ts';
+import type { Scene } from '../../../scene.ts';
+import { parseRef } from '../../../model/catalog.ts';
 import type { Story, StoryStep } from '../story.ts';
 
 /** The object that a picture is about. Some, such as an election, have none. */

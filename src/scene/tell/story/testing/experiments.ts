@@ -1,6 +1,6 @@
 // Every experiment that the failure buttons reach: a fault, then one more input, then the repair.
 // The expectations come from how Kubernetes works, and are not recorded from a run.
-import type { Stage } from '../blocker.ts';
+import type { Stage } from '../../../judge/effects/blocker.ts';
 
 /** A change is `delayed` until the cluster heals itself, or `waits` until the repair. */
 type Outcome = 'succeeds' | `${'delayed' | 'waits' | 'fails'} at ${Stage}`;

@@ -7,9 +7,9 @@ import type { PersistentVolume, PersistentVolumeClaim, Pod } from '#api/generate
 import type { ApiObject } from '#api/meta/object.ts';
 import { createRandom } from '#kernel/random.ts';
 import { newRun } from '#session/run/opening.ts';
-import { Workbench } from '../../apps/testing/workbench.ts';
-import type { CloseUp, Subject } from '../../closeups/close-up.ts';
-import { shortMachine } from '../../history/names.ts';
+import { Workbench } from '../../../draw/apps/testing/workbench.ts';
+import type { CloseUp, Subject } from '../../../model/closeups/close-up.ts';
+import { shortMachine } from '../../../record/names.ts';
 
 const manifest = (replicas: number, surge: number, unavailable: number) => `
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: ${replicas},

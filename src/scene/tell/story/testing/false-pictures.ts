@@ -1,14 +1,14 @@
 // Checks the names and numbers in a close-up against the objects in etcd and the injected faults.
-import type { ElectionModel } from '../../closeups/control-plane/election.ts';
+import type { ElectionModel } from '../../../model/closeups/control-plane/election.ts';
 import type { Service } from '#api/generated/core-v1.ts';
 import { isActive, isReady, isTerminal } from '#api/core/pod-state.ts';
 import { milliValue } from '#api/meta/quantity.ts';
-import type { Catalog } from '../../view/catalog.ts';
-import { valueAt } from '../../view/relations.ts';
-import type { CloseUp } from '../../closeups/close-up.ts';
-import type { PodTile } from '../../closeups/pod-tile.ts';
-import { shortMachine, shortPod } from '../../history/names.ts';
-import type { KeyStore } from '../../history/key-store.ts';
+import type { Catalog } from '../../../model/catalog.ts';
+import type { CloseUp } from '../../../model/closeups/close-up.ts';
+import type { PodTile } from '../../../model/closeups/pod-tile.ts';
+import { shortMachine, shortPod } from '../../../record/names.ts';
+import type { KeyStore } from '../../../record/key-store.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 export interface Truth {
   /** The stored objects at the step, and a moment later, when its own write has been committed. */

@@ -1,9 +1,9 @@
 // Finds sentences that name the demo shop's pods, while they only count the user's.
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { shortPod } from '../../history/names.ts';
-import type { Scene } from '../../scene.ts';
-import { isSystemNamespace } from '../../view/application.ts';
+import { shortPod } from '../../../record/names.ts';
+import type { Scene } from '../../../scene.ts';
+import { isSystemNamespace } from '../../../model/application.ts';
 import type { Story } from '../story.ts';
 import { say } from './words.ts';
 

@@ -13,17 +13,17 @@ import type { PresetName } from '#actions/run.ts';
 import { followersOf, leaderOf, type LeaderProgram } from '../leaders.ts';
 import { busiestWorker } from '../workers.ts';
 import type { Arrow, Story, StoryStep, Result } from '../story.ts';
-import type { Offer } from '../../view/offer.ts';
+import type { Offer } from '../../../model/offer.ts';
 import { say } from './words.ts';
-import type { Sentence } from '#actions/text.ts';
-import type { AnnotatedModel } from '../../closeups/annotated.ts';
+import type { Sentence } from '#text/text.ts';
+import type { AnnotatedModel } from '../../../model/closeups/annotated.ts';
 import { findDisagreements } from './disagreements.ts';
 import { chaptersOf } from '../chapters.ts';
 import { Outcomes } from '#session/playback/outcomes.ts';
 
 /** The maximum virtual time that a story may take. */
 const longestMs = 1_200_000;
-const folder = 'src/scene/story/testdata';
+const folder = 'src/scene/tell/story/testdata';
 
 /**
  * Parses any action of `actions/kinds/`, written as YAML: `{do: reboot, machine: w1-k8s}`. The most

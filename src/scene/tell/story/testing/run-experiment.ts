@@ -1,8 +1,8 @@
 // Plays one of `experiments.ts`, and compares its stories with the expectations and with kubectl.
 import type { Command } from '#actions/command.ts';
 import { newRun, shopRun } from '#session/run/opening.ts';
-import { Workbench } from '../../apps/testing/workbench.ts';
-import { hasEnded, printedBy } from '../printed.ts';
+import { Workbench } from '../../../draw/apps/testing/workbench.ts';
+import { hasEnded, printedBy } from '../../../judge/effects/printed.ts';
 import type { Story } from '../story.ts';
 import { findDisagreements } from './disagreements.ts';
 import { followUps, type Experiment } from './experiments.ts';

@@ -1,7 +1,7 @@
 // Renders sentences as the page does, in both languages.
 import '#test/testing/load-catalogs.ts';
-import { formatText } from '#actions/formats.ts';
-import type { Sentence } from '../../history/sentences.ts';
+import { formatText } from '#text/formats.ts';
+import type { Sentence } from '../../../record/sentences.ts';
 
 /** Returns `!key` if there is no text. */
 export function say(language: 'en' | 'ko', { key, params, text }: Sentence): string {

@@ -1,6 +1,6 @@
 // Tests the rules about references, settings, storage and permissions, on literal objects.
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '#api/meta/base64.ts';
+import { encodeBase64 } from '#lib/base64.ts';
 import {
   ago,
   cluster,

@@ -1,6 +1,6 @@
 // RBAC denied a request from the ServiceAccount that a workload runs as.
-import { defineTexts } from '#actions/text.ts';
-import { isOwn } from '../../../view/application.ts';
+import { defineTexts } from '#text/text.ts';
+import { isOwn } from '../../../../model/application.ts';
 import { findNearGrant, isGrantedNow } from '../../permissions.ts';
 import { kubectl, type Rule } from '../../problem.ts';
 

@@ -1,6 +1,6 @@
 // A memory quantity ends in `m`, which means thousandths of a byte, not megabytes.
-import { defineTexts } from '#actions/text.ts';
-import { containersOf } from '../../../view/application.ts';
+import { defineTexts } from '#text/text.ts';
+import { containersOf } from '../../../../model/application.ts';
 import { setField, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.memory-in-thousandths', {

@@ -1,9 +1,10 @@
 // A container references a key that its ConfigMap or Secret lacks.
-import { defineTexts } from '#actions/text.ts';
-import { findMeant } from '#api/meta/distance.ts';
+import { defineTexts } from '#text/text.ts';
+import { findMeant } from '#lib/distance.ts';
 import { setField, describe, type Rule } from '../../problem.ts';
-import { containersOf, isReady, type Workload } from '../../../view/application.ts';
-import { referencesOf, valueAt, type Field } from '../../../view/relations.ts';
+import { containersOf, isReady, type Workload } from '../../../../model/application.ts';
+import { referencesOf, type Field } from '../../../../model/relations.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('problem.missing-key', {
   title: 'Key {{key}} is missing',

@@ -1,20 +1,20 @@
 // A field references an object that does not exist. Every row of `relations.ts` is checked.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { StatefulSet } from '#api/generated/apps-v1.ts';
 import type { PodSpec } from '#api/generated/core-v1.ts';
-import { findMeant } from '#api/meta/distance.ts';
-import { isOwn, isSystemNamespace, type Application } from '../../../view/application.ts';
-import { isBuiltIn } from '../../../apps/cards.ts';
-import { parseRef, type Entry, type Ref } from '../../../view/catalog.ts';
+import { findMeant } from '#lib/distance.ts';
+import { isOwn, isSystemNamespace, type Application } from '../../../../model/application.ts';
+import { isBuiltIn } from '../../../../model/apps/cards.ts';
+import { parseRef, type Entry, type Ref } from '../../../../model/catalog.ts';
 import { findEmptyEtcd } from '../../cluster-rules/etcd-started-empty.ts';
 import { setField, kubectl, type Finding, type Problem, type Rule } from '../../problem.ts';
 import {
   namingKinds,
   referencesOf,
-  valueAt,
   type Field,
   type Reference,
-} from '../../../view/relations.ts';
+} from '../../../../model/relations.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('problem.missing-reference', {
   title: '{{targetKind}} {{target}} is missing',

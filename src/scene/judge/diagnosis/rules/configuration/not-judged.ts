@@ -1,6 +1,6 @@
 // A script step passed only because Terrarium can't tell what its image contains.
-import { defineTexts } from '#actions/text.ts';
-import { containersOf, isOwn, type Application } from '../../../view/application.ts';
+import { defineTexts } from '#text/text.ts';
+import { containersOf, isOwn, type Application } from '../../../../model/application.ts';
 import type { Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.not-judged', {

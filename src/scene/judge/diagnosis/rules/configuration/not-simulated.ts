@@ -1,9 +1,9 @@
 // A field or a flag has no effect in Terrarium, although it has one on a real cluster.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { findUnsimulatedFields } from '#api/limits/find-fields.ts';
-import { notSimulatedReason } from '#api/limits/not-simulated.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { isSystemNamespace } from '../../../view/application.ts';
+import { notSimulatedReason } from '#lib/not-simulated.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import { isSystemNamespace } from '../../../../model/application.ts';
 import type { Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.not-simulated', {

@@ -1,9 +1,9 @@
 // Says what stands in for what, for as long as an object from `additions.ts` is in the cluster.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { everyClassVariable } from '#api/add-ons/gateway-class.ts';
-import type { Catalog, Entry } from '../../../view/catalog.ts';
-import { valueAt } from '../../../view/relations.ts';
+import type { Catalog, Entry } from '../../../../model/catalog.ts';
 import type { Rule } from '../../problem.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** Its value is what does the work instead. Applying the real object removes it. */
 export const placeholderAnnotation = 'terrarium/placeholder';

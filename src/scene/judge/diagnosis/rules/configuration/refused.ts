@@ -1,9 +1,9 @@
 // The API server rejected an object in a manifest, or the client couldn't send it.
-import { defineTexts } from '#actions/text.ts';
-import type { Application } from '../../../view/application.ts';
-import { gatewayGroup, isOptionalKind, missingGroupIn } from '../../../view/missing-crd.ts';
-import { parseRef } from '../../../view/catalog.ts';
-import { decodingErrorIn } from '../../../view/strict-errors.ts';
+import { defineTexts } from '#text/text.ts';
+import type { Application } from '../../../../model/application.ts';
+import { gatewayGroup, isOptionalKind, missingGroupIn } from '../../../../model/missing-crd.ts';
+import { parseRef } from '../../../../model/catalog.ts';
+import { decodingErrorIn } from '../../../../model/strict-errors.ts';
 import type { Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.refused', {

@@ -1,5 +1,5 @@
 // A NetworkPolicy or a disruption budget selects no workload, and so protects nothing.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { formatLabelSelector, matchesLabelSelector } from '#api/meta/labels.ts';
 import { describe, kubectl, type Rule } from '../../problem.ts';
 

@@ -1,6 +1,6 @@
 // A simulated program was given arguments or settings that it ignores.
-import { defineTexts } from '#actions/text.ts';
-import { isOwn } from '../../../view/application.ts';
+import { defineTexts } from '#text/text.ts';
+import { isOwn } from '../../../../model/application.ts';
 import { containersWhere, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.settings-ignored', {

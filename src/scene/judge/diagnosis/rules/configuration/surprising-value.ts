@@ -1,12 +1,18 @@
 // A container gets a value other than the one that its manifest seems to give it. Nothing fails in
 // Kubernetes, so only the app would notice.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { EnvVar } from '#api/generated/core-v1.ts';
-import { decodeBase64 } from '#api/meta/base64.ts';
-import { containersOf, isOwn, type Application, type Workload } from '../../../view/application.ts';
-import type { Entry } from '../../../view/catalog.ts';
-import { referencesOf, valueAt } from '../../../view/relations.ts';
+import { decodeBase64 } from '#lib/base64.ts';
+import {
+  containersOf,
+  isOwn,
+  type Application,
+  type Workload,
+} from '../../../../model/application.ts';
+import type { Entry } from '../../../../model/catalog.ts';
+import { referencesOf } from '../../../../model/relations.ts';
 import { containersWhere, kubectl, type Finding, type Rule } from '../../problem.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('problem.surprising-value', {
   newlineTitle: '{{variable}} ends with a newline',

@@ -1,5 +1,5 @@
 // The kubelet or the runtime cannot create or start a container.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { ContainerStatus } from '#api/generated/core-v1.ts';
 import {
   closeUpOfPod,

@@ -1,9 +1,9 @@
 // A container exits repeatedly, with an error or because it has nothing more to do.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { ContainerStatus, Pod } from '#api/generated/core-v1.ts';
-import { parseTime } from '#api/meta/time.ts';
-import { hasEnded, isOwn, type Application } from '../../../view/application.ts';
-import type { Entry } from '../../../view/catalog.ts';
+import { parseTime } from '#lib/time.ts';
+import { hasEnded, isOwn, type Application } from '../../../../model/application.ts';
+import type { Entry } from '../../../../model/catalog.ts';
 import { quoteStaticPod } from '../../component-errors.ts';
 import { explainExit } from '../../exit-causes.ts';
 import {

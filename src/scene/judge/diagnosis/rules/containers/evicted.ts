@@ -1,7 +1,7 @@
 // A kubelet has recently evicted pods of a workload, or refuses to admit them.
-import { defineTexts } from '#actions/text.ts';
-import { hasEnded } from '../../../view/application.ts';
-import { healthOf } from '../../../apps/cards.ts';
+import { defineTexts } from '#text/text.ts';
+import { hasEnded } from '../../../../model/application.ts';
+import { healthOf } from '../../../../model/apps/cards.ts';
 import { describe, type Rule } from '../../problem.ts';
 import { ofKubeletEviction } from '../../../settings/eviction.ts';
 import { sourceOfPod } from '../../../settings/setting.ts';

@@ -1,11 +1,11 @@
 // A node cannot pull a container's image.
-import { defineTexts } from '#actions/text.ts';
-import { shellWord } from '#api/meta/shell-word.ts';
+import { defineTexts } from '#text/text.ts';
+import { shellWord } from '#lib/shell-word.ts';
 import { parseImageName } from '#wire/images/image-name.ts';
 import { findMissingImage } from '#wire/images/missing-images.ts';
-import { containersOf, type Application } from '../../../view/application.ts';
-import { refOf } from '../../../view/catalog.ts';
-import type { Offer } from '../../../view/offer.ts';
+import { containersOf, type Application } from '../../../../model/application.ts';
+import { refOf } from '../../../../model/catalog.ts';
+import type { Offer } from '../../../../model/offer.ts';
 import { closeUpOfPod, setField, containersWhere, describe, type Rule } from '../../problem.ts';
 import { ofFailedPull } from '../../../settings/containers.ts';
 import { sourceOfPod } from '../../../settings/setting.ts';

@@ -1,5 +1,5 @@
 // An init container has been running for minutes, so the application does not start.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { isSidecar } from '#api/core/pod-resources.ts';
 import { explainRequest, findRepeated } from '../../exit-causes.ts';
 import { servicesNamedIn } from '../../log-causes.ts';

@@ -1,5 +1,5 @@
 // A container is running, but its readiness probe keeps failing.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { explainRequest, findRepeated } from '../../exit-causes.ts';
 import { findProbeFailure, probeTexts, repairProbe } from '../../probes.ts';

@@ -1,5 +1,5 @@
 // The kubelet cannot mount a pod's volumes or set up its network.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { closeUpOfPod, describe, livePods, type Rule, reportedFirst } from '../../problem.ts';
 

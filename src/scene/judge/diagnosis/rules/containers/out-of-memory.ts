@@ -1,5 +1,5 @@
 // Linux kills a container that exceeds its memory limit.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
 import {
   closeUpOfPod,

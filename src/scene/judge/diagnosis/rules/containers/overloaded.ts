@@ -1,11 +1,11 @@
 // A container gets more requests than its CPU limit lets it answer. Its probes wait with them.
-import { joinSentences } from '#actions/formats.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { joinSentences } from '#text/formats.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Container, ContainerStatus, Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { autoscalersOf } from '../../../apps/cards.ts';
-import type { Application, Workload } from '../../../view/application.ts';
-import type { Entry } from '../../../view/catalog.ts';
+import { autoscalersOf } from '../../../../model/apps/cards.ts';
+import type { Application, Workload } from '../../../../model/application.ts';
+import type { Entry } from '../../../../model/catalog.ts';
 import { containersWhere, describe, recentEnd, type Rule } from '../../problem.ts';
 import { ofAutoscaling } from '../../../settings/autoscaling.ts';
 import { ofFailedProbe, ofFatalProbe, ofLimit } from '../../../settings/containers.ts';

@@ -1,9 +1,9 @@
 // A pod has been unready for too long, and no earlier rule has found the cause. Its status shows
 // which step it is stuck at.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition, isConditionTrue } from '#api/meta/conditions.ts';
-import { isOwn, isReady, type Application } from '../../../view/application.ts';
+import { isOwn, isReady, type Application } from '../../../../model/application.ts';
 import { describe, livePods, type Rule, isOfCluster, type Finding } from '../../problem.ts';
 import { concerns, hasClusterFault } from '../../routes.ts';
 

@@ -1,6 +1,6 @@
 // A probe can't pass however long the kubelet waits: it can't be run, or it's a startup probe that
 // the running app answers wrongly.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { findProbeFailure, repairProbe } from '../../probes.ts';
 import { closeUpOfPod, containersWhere, describe, type Rule } from '../../problem.ts';
 

@@ -1,9 +1,9 @@
 // The kubelet restarts a container because its liveness or startup probe fails.
-import { findFailingCallees } from '../../../causes/failing-callees.ts';
-import { defineTexts } from '#actions/text.ts';
+import { findFailingCallees } from '../../../../model/causes/failing-callees.ts';
+import { defineTexts } from '#text/text.ts';
 import type { ContainerStatus, Probe } from '#api/generated/core-v1.ts';
-import type { Application } from '../../../view/application.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import type { Application } from '../../../../model/application.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { findProbeFailure, probeTexts, repairProbe } from '../../probes.ts';
 import {
   closeUpOfPod,

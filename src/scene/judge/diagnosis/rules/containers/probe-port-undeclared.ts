@@ -1,8 +1,8 @@
 // A probe targets a port that no container in its pod declares. A stand-in opens that port for it,
 // but the real program may not.
-import { defineTexts } from '#actions/text.ts';
-import { isOwn, declaredPortsOf } from '../../../view/application.ts';
-import { arePortsAssumed } from '../../../view/ports.ts';
+import { defineTexts } from '#text/text.ts';
+import { isOwn, declaredPortsOf } from '../../../../model/application.ts';
+import { arePortsAssumed } from '../../../../model/ports.ts';
 import { containersWhere, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.probe-port-undeclared', {

@@ -1,6 +1,6 @@
 // A Service of type LoadBalancer gets no external address.
-import { defineTexts } from '#actions/text.ts';
-import { givesAddresses } from '../../../view/add-ons.ts';
+import { defineTexts } from '#text/text.ts';
+import { givesAddresses } from '../../../../model/add-ons.ts';
 import type { Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.balancer-without-address', {

@@ -2,7 +2,7 @@
 // before any request is made. Any other dropped connection is a note, since it may be intended.
 import { parseAddress } from '#wire/address.ts';
 import type { Service } from '#api/generated/core-v1.ts';
-import { enforcesPolicies, servesIngresses } from '../../../view/add-ons.ts';
+import { enforcesPolicies, servesIngresses } from '../../../../model/add-ons.ts';
 import {
   isLasting,
   isOwn,
@@ -10,11 +10,15 @@ import {
   type Application,
   type NamedCall,
   type Workload,
-} from '../../../view/application.ts';
-import type { Entry } from '../../../view/catalog.ts';
-import type { Drop } from '../../../view/observations.ts';
+} from '../../../../model/application.ts';
+import type { Entry } from '../../../../model/catalog.ts';
+import type { Drop } from '../../../../model/observations.ts';
 import { describeBlockedCall, texts } from '../../blocked-call.ts';
-import { currentDrops, findBlockedCall, targetPortOf } from '../../../causes/policy-check.ts';
+import {
+  currentDrops,
+  findBlockedCall,
+  targetPortOf,
+} from '../../../../model/causes/policy-check.ts';
 import type { Finding, Rule } from '../../problem.ts';
 import { backendsOf, sendsRealRequests, type Backend } from '../../routes.ts';
 

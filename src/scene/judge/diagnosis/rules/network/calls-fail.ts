@@ -1,12 +1,12 @@
 // Requests were seen to fail, and no earlier rule has found the cause. Every failed request of the
 // user's gets an entry here. The evidence only decides whether it's a warning or a note.
 import { parseAddress } from '#wire/address.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { isAlive, isOwn, type Application } from '../../../view/application.ts';
-import { healthOf } from '../../../apps/cards.ts';
-import type { Ref } from '../../../view/catalog.ts';
-import type { Recent, RequestFailure } from '../../../view/observations.ts';
-import { findConnectionCause } from '../../../causes/connection.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { isAlive, isOwn, type Application } from '../../../../model/application.ts';
+import { healthOf } from '../../../../model/apps/cards.ts';
+import type { Ref } from '../../../../model/catalog.ts';
+import type { Recent, RequestFailure } from '../../../../model/observations.ts';
+import { findConnectionCause } from '../../../../model/causes/connection.ts';
 import { describeConnection } from '../../connections.ts';
 import { lastingMs, measureAnswers } from '../../visitors.ts';
 import { partOfCluster, type Finding, type Rule, isOfCluster } from '../../problem.ts';

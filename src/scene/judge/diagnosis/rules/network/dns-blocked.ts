@@ -1,11 +1,11 @@
 // A NetworkPolicy restricts pods' egress but doesn't allow DNS.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
 import type { TrafficRule } from '#api/networking/policy-rules.ts';
-import type { Entry } from '../../../view/catalog.ts';
-import { enforcesPolicies } from '../../../view/add-ons.ts';
-import { type Workload } from '../../../view/application.ts';
-import { limitsOf } from '../../../causes/policy-check.ts';
+import type { Entry } from '../../../../model/catalog.ts';
+import { enforcesPolicies } from '../../../../model/add-ons.ts';
+import { type Workload } from '../../../../model/application.ts';
+import { limitsOf } from '../../../../model/causes/policy-check.ts';
 import type { Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.dns-blocked', {

@@ -1,10 +1,10 @@
 // Requests stop at an ingress or gateway controller, so the app is unreachable however well it runs.
-import { defineTexts } from '#actions/text.ts';
-import { isUnreachable } from '../../../facts/verdicts.ts';
-import { factsOf } from '../../../facts/facts.ts';
-import { listOf, shortMachine } from '../../../history/names.ts';
-import { isAlive, type Application } from '../../../view/application.ts';
-import { sitesOf } from '../../../view/sites.ts';
+import { defineTexts } from '#text/text.ts';
+import { isUnreachable } from '../../../../model/facts/verdicts.ts';
+import { factsOf } from '../../../../model/facts/facts.ts';
+import { listOf, shortMachine } from '../../../../record/names.ts';
+import { isAlive, type Application } from '../../../../model/application.ts';
+import { sitesOf } from '../../../../model/sites.ts';
 import { concerns } from '../../routes.ts';
 import { kubectl, type Finding, type Rule } from '../../problem.ts';
 import { explainRouting } from '../../routing.ts';

@@ -1,15 +1,14 @@
 // Requests for a URL get an error status. An ingress or gateway controller reports its own reason.
 import type { RouteFailure } from '#client/events.ts';
 import { parseAddress } from '#wire/address.ts';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { Ingress } from '#api/generated/networking-v1.ts';
-import { ascending } from '#api/meta/order.ts';
-import { volumeOfClaim } from '../../../apps/disks.ts';
-import { isOwn, isRouter, type Application } from '../../../view/application.ts';
-import type { Entry } from '../../../view/catalog.ts';
-import type { HttpError, Recent } from '../../../view/observations.ts';
-import { valueAt } from '../../../view/relations.ts';
+import { ascending } from '#lib/order.ts';
+import { volumeOfClaim } from '../../../../model/apps/disks.ts';
+import { isOwn, isRouter, type Application } from '../../../../model/application.ts';
+import type { Entry } from '../../../../model/catalog.ts';
+import type { HttpError, Recent } from '../../../../model/observations.ts';
 import { type Finding, type Rule, isOfCluster } from '../../problem.ts';
 import {
   concerns,
@@ -21,6 +20,7 @@ import {
 } from '../../routes.ts';
 import { lastingMs } from '../../visitors.ts';
 import { explainRouting, routingTexts } from '../../routing.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('problem.http-error', {
   title: '{{url}} returned {{status}}',

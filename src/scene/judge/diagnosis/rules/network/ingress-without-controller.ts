@@ -1,7 +1,7 @@
 // An Ingress exists, but no controller handles it.
-import { defineTexts } from '#actions/text.ts';
-import { servesIngresses } from '../../../view/add-ons.ts';
-import { isRouter, type Application } from '../../../view/application.ts';
+import { defineTexts } from '#text/text.ts';
+import { servesIngresses } from '../../../../model/add-ons.ts';
+import { isRouter, type Application } from '../../../../model/application.ts';
 import { describe, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.ingress-without-controller', {

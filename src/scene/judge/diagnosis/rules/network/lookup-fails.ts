@@ -1,8 +1,8 @@
 // A pod looks up a name that the cluster's DNS can't resolve.
-import { defineTexts } from '#actions/text.ts';
-import { isAlive, isOwn, type Application } from '../../../view/application.ts';
-import { healthOf } from '../../../apps/cards.ts';
-import { examineLookup } from '../../../causes/failed-lookup.ts';
+import { defineTexts } from '#text/text.ts';
+import { isAlive, isOwn, type Application } from '../../../../model/application.ts';
+import { healthOf } from '../../../../model/apps/cards.ts';
+import { examineLookup } from '../../../../model/causes/failed-lookup.ts';
 import { describeLookup } from '../../lookups.ts';
 import { type Rule, isOfCluster } from '../../problem.ts';
 import {
@@ -13,7 +13,7 @@ import {
   provenMs,
 } from '../../routes.ts';
 import { lastingMs } from '../../visitors.ts';
-import type { Entry } from '../../../view/catalog.ts';
+import type { Entry } from '../../../../model/catalog.ts';
 import type { Service } from '#api/generated/core-v1.ts';
 
 const texts = defineTexts('problem.lookup-fails', {

@@ -2,10 +2,10 @@
 // web, db, client or proxy is at 10.0.0.1 to .4, and its Service at 10.96.0.1 to .4.
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '#api/generated/core-v1.ts';
-import type { Entry } from '../../../view/catalog.ts';
-import { say } from '../../../story/testing/words.ts';
-import { findConnectionCause } from '../../../causes/connection.ts';
-import { examineLookup } from '../../../causes/failed-lookup.ts';
+import type { Entry } from '../../../../model/catalog.ts';
+import { say } from '../../../../tell/story/testing/words.ts';
+import { findConnectionCause } from '../../../../model/causes/connection.ts';
+import { examineLookup } from '../../../../model/causes/failed-lookup.ts';
 import { describeConnection } from '../../connections.ts';
 import { describeLookup } from '../../lookups.ts';
 import { explainRouting } from '../../routing.ts';

@@ -1,6 +1,6 @@
 // Something sends requests to a Service that has no endpoints, and none are on the way.
-import { defineTexts } from '#actions/text.ts';
-import { healthOf } from '../../../apps/cards.ts';
+import { defineTexts } from '#text/text.ts';
+import { healthOf } from '../../../../model/apps/cards.ts';
 import type { Rule } from '../../problem.ts';
 import { isRequested } from '../../routes.ts';
 

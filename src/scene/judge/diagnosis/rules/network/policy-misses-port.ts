@@ -1,7 +1,7 @@
 // A NetworkPolicy allows a Service's port, but policies are evaluated against the pods' port.
-import { defineTexts } from '#actions/text.ts';
-import { enforcesPolicies } from '../../../view/add-ons.ts';
-import { coversPort, limitsOf, targetPortOf } from '../../../causes/policy-check.ts';
+import { defineTexts } from '#text/text.ts';
+import { enforcesPolicies } from '../../../../model/add-ons.ts';
+import { coversPort, limitsOf, targetPortOf } from '../../../../model/causes/policy-check.ts';
 import { setField, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.policy-misses-port', {

@@ -1,6 +1,6 @@
 // A NetworkPolicy is stored, but the network plugin ignores it.
-import { defineTexts } from '#actions/text.ts';
-import { enforcesPolicies } from '../../../view/add-ons.ts';
+import { defineTexts } from '#text/text.ts';
+import { enforcesPolicies } from '../../../../model/add-ons.ts';
 import type { Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.policy-not-enforced', {

@@ -1,16 +1,16 @@
 // Visitors were sent to a pod that had already stopped. That may last only moments, as in a rollout,
 // so it stays listed for a while afterward.
-import { defineTexts } from '#actions/text.ts';
-import { podVerdict } from '../../../facts/verdicts.ts';
-import { isOwn, type Application } from '../../../view/application.ts';
-import type { LostRequests } from '../../../view/observations.ts';
+import { defineTexts } from '#text/text.ts';
+import { podVerdict } from '../../../../model/facts/verdicts.ts';
+import { isOwn, type Application } from '../../../../model/application.ts';
+import type { LostRequests } from '../../../../model/observations.ts';
 import { reachedStoppedPod } from '../../lost-requests.ts';
 import { partOfCluster, type Rule } from '../../problem.ts';
 import { ofTermination } from '../../../settings/containers.ts';
 import { sourceOfPod } from '../../../settings/setting.ts';
 import type { Service } from '#api/generated/core-v1.ts';
-import type { Entry } from '../../../view/catalog.ts';
-import { recordOf } from '../../../facts/workload.ts';
+import type { Entry } from '../../../../model/catalog.ts';
+import { recordOf } from '../../../../model/facts/workload.ts';
 
 const texts = defineTexts('problem.requests-lost', {
   title: 'Service {{name}} sent requests to stopped pods',

@@ -1,9 +1,9 @@
 // A Service's selector matches no workload in its namespace.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { matchesMap, type Labels } from '#api/meta/labels.ts';
-import { parseRef } from '../../../view/catalog.ts';
-import { rankApplication } from '../../../view/subject.ts';
-import { findNearMiss } from '../../../apps/near-miss.ts';
+import { parseRef } from '../../../../model/catalog.ts';
+import { rankApplication } from '../../../../model/subject.ts';
+import { findNearMiss } from '../../../../model/apps/near-miss.ts';
 import { setField, describe, formatLabels, kubectl, type Rule } from '../../problem.ts';
 import { isRequested } from '../../routes.ts';
 

@@ -1,15 +1,15 @@
 // A Service's selector also matches a workload that doesn't serve its port.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import {
   isReady,
   declaredPortsOf,
   type Application,
   type Workload,
-} from '../../../view/application.ts';
-import { targetPortOf } from '../../../causes/policy-check.ts';
+} from '../../../../model/application.ts';
+import { targetPortOf } from '../../../../model/causes/policy-check.ts';
 import { describe, formatLabels, kubectl, setField, type Rule } from '../../problem.ts';
-import { arePortsKnown, openPorts } from '../../../view/ports.ts';
+import { arePortsKnown, openPorts } from '../../../../model/ports.ts';
 
 const texts = defineTexts('problem.selector-too-wide', {
   title: 'Service {{name}} also selects {{other}}',

@@ -1,5 +1,5 @@
 // The hosts in an Ingress's TLS section aren't the hosts of its rules.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.tls-misses-host', {

@@ -1,9 +1,9 @@
 // A workload's settings contain an address with no matching Service. We only assume that the
 // program connects to it.
-import { defineTexts } from '#actions/text.ts';
-import { findMeant } from '#api/meta/distance.ts';
-import { isOwn } from '../../../view/application.ts';
-import { rankApplication } from '../../../view/subject.ts';
+import { defineTexts } from '#text/text.ts';
+import { findMeant } from '#lib/distance.ts';
+import { isOwn } from '../../../../model/application.ts';
+import { rankApplication } from '../../../../model/subject.ts';
 import { kubectl, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.unknown-host', {

@@ -1,8 +1,8 @@
 // A workload's settings name a Service, but its pods don't ask the cluster's DNS. This is checked
 // before anyone tries the call, so that the all-clear doesn't depend on traffic.
-import { defineTexts } from '#actions/text.ts';
-import { isOwn } from '../../../view/application.ts';
-import { checkNameServer } from '../../../causes/failed-lookup.ts';
+import { defineTexts } from '#text/text.ts';
+import { isOwn } from '../../../../model/application.ts';
+import { checkNameServer } from '../../../../model/causes/failed-lookup.ts';
 import { describeLookup } from '../../lookups.ts';
 import { livePods, type Rule } from '../../problem.ts';
 

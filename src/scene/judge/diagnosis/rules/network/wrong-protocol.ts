@@ -1,9 +1,9 @@
 // A Service forwards UDP to a port where its pods use TCP, or vice versa.
-import { defineTexts } from '#actions/text.ts';
-import { isReady, declaredPortsOf } from '../../../view/application.ts';
-import { targetPortOf } from '../../../causes/policy-check.ts';
+import { defineTexts } from '#text/text.ts';
+import { isReady, declaredPortsOf } from '../../../../model/application.ts';
+import { targetPortOf } from '../../../../model/causes/policy-check.ts';
 import { setField, type Rule } from '../../problem.ts';
-import { arePortsKnown, openPorts } from '../../../view/ports.ts';
+import { arePortsKnown, openPorts } from '../../../../model/ports.ts';
 
 const texts = defineTexts('problem.wrong-protocol', {
   title: 'Service {{name}} has a protocol mismatch',

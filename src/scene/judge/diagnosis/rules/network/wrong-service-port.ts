@@ -1,8 +1,8 @@
 // An Ingress, a route or a workload's settings refer to a port that the Service does not expose.
-import { defineTexts } from '#actions/text.ts';
-import { parseRef } from '../../../view/catalog.ts';
+import { defineTexts } from '#text/text.ts';
+import { parseRef } from '../../../../model/catalog.ts';
 import { setField, describe, type Rule } from '../../problem.ts';
-import { referencesOf } from '../../../view/relations.ts';
+import { referencesOf } from '../../../../model/relations.ts';
 
 const texts = defineTexts('problem.wrong-service-port', {
   title: '{{service}} has no port {{port}}',

@@ -1,18 +1,18 @@
 // A Service sends its traffic to a port on which its pods do not listen.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Service } from '#api/generated/core-v1.ts';
-import { findMeant } from '#api/meta/distance.ts';
+import { findMeant } from '#lib/distance.ts';
 import {
   isLasting,
   isReady,
   declaredPortsOf,
   type Application,
   type Workload,
-} from '../../../view/application.ts';
-import type { Entry } from '../../../view/catalog.ts';
-import { targetPortOf } from '../../../causes/policy-check.ts';
+} from '../../../../model/application.ts';
+import type { Entry } from '../../../../model/catalog.ts';
+import { targetPortOf } from '../../../../model/causes/policy-check.ts';
 import { describe, kubectl, setField, type Finding, type Rule } from '../../problem.ts';
-import { arePortsKnown, openPorts } from '../../../view/ports.ts';
+import { arePortsKnown, openPorts } from '../../../../model/ports.ts';
 import { ofClosedPort } from '../../../settings/services.ts';
 
 const texts = defineTexts('problem.wrong-target-port', {

@@ -1,5 +1,5 @@
 // A claim that was bound has lost its volume, or doesn't grow to the size that it requests.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
 import type { Rule } from '../../problem.ts';
 

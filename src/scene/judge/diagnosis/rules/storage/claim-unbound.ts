@@ -1,11 +1,11 @@
 // A claim stays Pending. The cause comes from its provisioner, or from the closest volume.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { classNameOf, defaultClassFor, noProvisioner } from '#api/core/volume-match.ts';
 import type { PersistentVolumeClaim } from '#api/generated/core-v1.ts';
 import type { StorageClass } from '#api/generated/storage-v1.ts';
-import { findMeant } from '#api/meta/distance.ts';
-import { createdMs, type Application } from '../../../view/application.ts';
-import type { Entry } from '../../../view/catalog.ts';
+import { findMeant } from '#lib/distance.ts';
+import { createdMs, type Application } from '../../../../model/application.ts';
+import type { Entry } from '../../../../model/catalog.ts';
 import { candidateVolumes, waitingClaims } from '../../claims.ts';
 import { setField, describe, type Finding, type Rule } from '../../problem.ts';
 

@@ -1,7 +1,7 @@
 // A pod found its hostPath folder empty, while the data of an earlier pod is on another node.
-import { defineTexts } from '#actions/text.ts';
-import type { FolderRecord } from '../../../history/records.ts';
-import type { Application, Workload } from '../../../view/application.ts';
+import { defineTexts } from '#text/text.ts';
+import type { FolderRecord } from '../../../../record/records.ts';
+import type { Application, Workload } from '../../../../model/application.ts';
 import type { Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.data-left-behind', {

@@ -1,9 +1,13 @@
 // A database writes to a directory that is deleted along with its pod.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { declaredVolumeOf } from '#wire/images/database-images.ts';
-import { findDatabaseStorage, isWithin, losesData } from '../../../apps/database-storage.ts';
-import { rankApplication } from '../../../view/subject.ts';
-import type { Application, Workload } from '../../../view/application.ts';
+import {
+  findDatabaseStorage,
+  isWithin,
+  losesData,
+} from '../../../../model/apps/database-storage.ts';
+import { rankApplication } from '../../../../model/subject.ts';
+import type { Application, Workload } from '../../../../model/application.ts';
 import { isOfCluster, setField, type Finding, type Rule } from '../../problem.ts';
 import { concerns } from '../../routes.ts';
 

@@ -1,8 +1,8 @@
 // Two pods of a database use the same data directory.
-import { defineTexts } from '#actions/text.ts';
-import { findDatabaseStorage, sharesData } from '../../../apps/database-storage.ts';
+import { defineTexts } from '#text/text.ts';
+import { findDatabaseStorage, sharesData } from '../../../../model/apps/database-storage.ts';
 import { kubectl, livePods, setField, type Rule } from '../../problem.ts';
-import { wantedOf } from '../../../view/application.ts';
+import { wantedOf } from '../../../../model/application.ts';
 
 const texts = defineTexts('problem.data-shared', {
   title: 'The {{name}} pods share one data directory',

@@ -1,7 +1,7 @@
 // A Service spreads its callers over several copies of a database, each with data of its own.
-import { defineTexts } from '#actions/text.ts';
-import { findDatabaseStorage, losesData } from '../../../apps/database-storage.ts';
-import { wantedOf } from '../../../view/application.ts';
+import { defineTexts } from '#text/text.ts';
+import { findDatabaseStorage, losesData } from '../../../../model/apps/database-storage.ts';
+import { wantedOf } from '../../../../model/application.ts';
 import { setField, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.data-split', {

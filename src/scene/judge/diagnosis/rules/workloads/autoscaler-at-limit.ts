@@ -1,5 +1,5 @@
 // An autoscaler has wanted more pods than its maximum for a while.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import type { Rule } from '../../problem.ts';
 

@@ -1,5 +1,5 @@
 // An autoscaler needs CPU or memory metrics, but nothing serves them.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { describe, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.autoscaler-without-metrics', {

@@ -1,6 +1,6 @@
 // An autoscaler targets a percentage of the requests, but a container has none.
-import { defineTexts } from '#actions/text.ts';
-import { autoscalersOf } from '../../../apps/cards.ts';
+import { defineTexts } from '#text/text.ts';
+import { autoscalersOf } from '../../../../model/apps/cards.ts';
 import { describe, livePods, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.autoscaler-without-requests', {

@@ -1,5 +1,5 @@
 // An autoscaler's target exists, but the controller can't find it or can't scale it.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { setField, type Rule } from '../../problem.ts';
 

@@ -1,8 +1,8 @@
 // A disruption budget allows no evictions even though all its pods are healthy, so a drain waits
 // forever.
-import { defineTexts } from '#actions/text.ts';
-import { budgetsOf } from '../../../apps/cards.ts';
-import { isOwn } from '../../../view/application.ts';
+import { defineTexts } from '#text/text.ts';
+import { budgetsOf } from '../../../../model/apps/cards.ts';
+import { isOwn } from '../../../../model/application.ts';
 import type { Rule } from '../../problem.ts';
 import { ofBudget } from '../../../settings/eviction.ts';
 

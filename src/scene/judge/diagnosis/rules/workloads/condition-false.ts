@@ -1,9 +1,10 @@
 // An object's controller reports in a status condition that it can't reach the desired state.
-import { defineTexts } from '#actions/text.ts';
-import type { Entry } from '../../../view/catalog.ts';
-import { referencesOf, valueAt } from '../../../view/relations.ts';
+import { defineTexts } from '#text/text.ts';
+import type { Entry } from '../../../../model/catalog.ts';
+import { referencesOf } from '../../../../model/relations.ts';
 import { type Rule, isOfCluster } from '../../problem.ts';
 import { concerns, hasClusterFault } from '../../routes.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('problem.condition-false', {
   title: '{{kind}} {{name}} reports {{reason}}',

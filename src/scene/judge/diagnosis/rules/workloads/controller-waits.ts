@@ -1,5 +1,5 @@
 // A DaemonSet or StatefulSet doesn't run the pods that its template describes, and reports no error.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { DaemonSet, StatefulSet } from '#api/generated/apps-v1.ts';
 import {
   isAlive,
@@ -7,8 +7,8 @@ import {
   isReady,
   type Application,
   type Workload,
-} from '../../../view/application.ts';
-import { healthOf } from '../../../apps/cards.ts';
+} from '../../../../model/application.ts';
+import { healthOf } from '../../../../model/apps/cards.ts';
 import { findObstacle } from '../../placement.ts';
 import { kubectl, type Finding, type Rule } from '../../problem.ts';
 

@@ -1,10 +1,10 @@
 // An object was deleted a while ago, but a finalizer is blocking its removal.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Namespace } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import type { Application } from '../../../view/application.ts';
-import type { Entry } from '../../../view/catalog.ts';
-import { referencesOf } from '../../../view/relations.ts';
+import type { Application } from '../../../../model/application.ts';
+import type { Entry } from '../../../../model/catalog.ts';
+import { referencesOf } from '../../../../model/relations.ts';
 import type { Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.finalizer-holds', {

@@ -1,7 +1,7 @@
 // A Job has given up, or keeps failing. Of a CronJob only the latest Job counts.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { hasEnded } from '../../../view/application.ts';
+import { hasEnded } from '../../../../model/application.ts';
 import { explainExit } from '../../exit-causes.ts';
 import { containersWhere, describe, failingJob, kubectl, type Rule } from '../../problem.ts';
 

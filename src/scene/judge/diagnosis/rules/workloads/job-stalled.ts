@@ -1,10 +1,15 @@
 // A Job can't finish, or a CronJob doesn't start its Jobs.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { CronJob } from '#api/generated/batch-v1.ts';
-import { parseTime } from '#api/meta/time.ts';
-import { nextRunOf } from '../../../apps/cards.ts';
-import { createdMs, isAlive, type Application, type Workload } from '../../../view/application.ts';
-import type { Entry } from '../../../view/catalog.ts';
+import { parseTime } from '#lib/time.ts';
+import { nextRunOf } from '../../../../model/apps/cards.ts';
+import {
+  createdMs,
+  isAlive,
+  type Application,
+  type Workload,
+} from '../../../../model/application.ts';
+import type { Entry } from '../../../../model/catalog.ts';
 import { describe, type Finding, type Rule } from '../../problem.ts';
 import { hasClusterFault } from '../../routes.ts';
 

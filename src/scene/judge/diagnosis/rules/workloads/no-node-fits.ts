@@ -1,6 +1,6 @@
 // The scheduler finds no node for a pod.
-import { defineTexts } from '#actions/text.ts';
-import { isAlive, type Workload } from '../../../view/application.ts';
+import { defineTexts } from '#text/text.ts';
+import { isAlive, type Workload } from '../../../../model/application.ts';
 import { findObstacle } from '../../placement.ts';
 import { closeUpOfPod, describe, unschedulable, type Rule } from '../../problem.ts';
 import { ofUnschedulable } from '../../../settings/scheduling.ts';

@@ -1,10 +1,11 @@
 // The API server rejects the pods that a controller creates, because of Pod Security, a LimitRange
 // or a webhook.
-import { defineTexts } from '#actions/text.ts';
-import type { Application, Workload } from '../../../view/application.ts';
-import { parseRef } from '../../../view/catalog.ts';
-import { referencesOf, valueAt } from '../../../view/relations.ts';
+import { defineTexts } from '#text/text.ts';
+import type { Application, Workload } from '../../../../model/application.ts';
+import { parseRef } from '../../../../model/catalog.ts';
+import { referencesOf } from '../../../../model/relations.ts';
 import { creationFailure, isBeingDeleted, kubectl, type Rule } from '../../problem.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('problem.pods-refused', {
   title: '{{name}} can’t create pods',

@@ -1,6 +1,6 @@
 // A ResourceQuota rejects a workload's pods.
-import { defineTexts } from '#actions/text.ts';
-import { containersOf } from '../../../view/application.ts';
+import { defineTexts } from '#text/text.ts';
+import { containersOf } from '../../../../model/application.ts';
 import { creationFailure, kubectl, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.quota-exceeded', {

@@ -1,5 +1,5 @@
 // A Deployment is paused and has not rolled out its current template.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { setField, type Rule } from '../../problem.ts';
 import { ofPause } from '../../../settings/rollouts.ts';
 

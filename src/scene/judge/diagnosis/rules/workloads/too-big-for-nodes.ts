@@ -1,9 +1,9 @@
 // A pod requests more CPU or memory than any node has free.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { requiredNodes } from '#api/core/node-selector.ts';
-import { blockingTaints } from '../../../closeups/match/nodes.ts';
-import { requestsOf, resourcesOf } from '../../../history/reducers/pods.ts';
-import { containersOf, hasEnded } from '../../../view/application.ts';
+import { blockingTaints } from '../../../../model/closeups/match/nodes.ts';
+import { requestsOf, resourcesOf } from '../../../../record/reducers/pods.ts';
+import { containersOf, hasEnded } from '../../../../model/application.ts';
 import { closeUpOfPod, setField, describe, unschedulable, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.too-big-for-nodes', {
