@@ -3,8 +3,8 @@ import type { Command } from '#actions/command.ts';
 import type { RecordedInput, Run } from '#actions/run.ts';
 import type { Landmark } from '#session/protocol.ts';
 import type { Action, Lesson } from './lesson.ts';
-import type { Records } from '#scene/goals/measure.ts';
-import type { ProcessRecord, SceneRecord } from '#scene/history/records.ts';
+import type { Records } from '#scene/judge/goals/measure.ts';
+import type { ProcessRecord, SceneRecord } from '#scene/record/records.ts';
 
 /** Time for the pods of `setup.apply` to start, in virtual milliseconds. */
 const applyMs = 15_000;

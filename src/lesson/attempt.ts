@@ -1,19 +1,22 @@
 // One attempt at a lesson, as plain data: the state that its card shows, and the data saved to
 // resume it later.
 import type { Run } from '#actions/run.ts';
-import type { GoalMemory } from '#scene/goals/tracker.ts';
+import type { GoalMemory } from '#scene/judge/goals/tracker.ts';
 import type { TimedRun } from './actions.ts';
 import type { DemoEdit } from './demo.ts';
 import type { Guess, LessonPosition, StepState } from './lesson-checker.ts';
 import type { Milestone, Protection } from './on-call.ts';
 import type { Verdict } from './trial.ts';
 import { noAdvice, type Advice } from './tutor/remark.ts';
+import { sameJson } from '#lib/equality.ts';
 
 /** The state of one attempt that persists across its steps. */
 export interface Attempt {
   /** Set for today's incident. */
   readonly day?: number;
   readonly seed?: number;
+  /** The index of the step at which the learner began. The page solved the earlier ones. */
+  readonly firstStep?: number;
   /** The learner pressed "Show me". */
   readonly usedShowMe?: boolean;
   /** The learner got a hint or the answer in a step meant to be done unaided. */
@@ -54,6 +57,28 @@ export interface StepWork {
   readonly inputs: Run['inputs'];
   readonly atMs: number;
   readonly memory: GoalMemory;
+}
+
+/** What the learner has done in the step. */
+export const inputsOf = (saved: SavedStep): Run['inputs'] => saved.work?.inputs ?? [];
+
+/** Whether two places differ at most in how much time has passed. */
+export function isSameWork(a: SavedStep | undefined, b: SavedStep | undefined): boolean {
+  const workOf = (saved: SavedStep | undefined) =>
+    saved && [saved.place, saved.attempt.seed, inputsOf(saved)];
+
+  return sameJson(workOf(a), workOf(b));
+}
+
+/** Whether the learner has done more than open it, here or on the device that a link came from. */
+export function isBegun(saved: SavedStep | undefined): boolean {
+  if (saved === undefined) return false;
+
+  // An attempt gets its record at the first command, or the first key in the editor.
+  const hasWork = saved.record !== undefined || inputsOf(saved).length > 0;
+  // A link leaves out the work, but names only the variants of tasks that had some.
+  const isLinkedVariant = saved.run === undefined && saved.attempt.seed !== undefined;
+  return hasWork || isLinkedVariant || saved.place.step > 0;
 }
 
 /** The run as the learner left it. */

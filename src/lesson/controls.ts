@@ -1,6 +1,6 @@
 // The page controls and map elements that a lesson has introduced so far. The page shows only
 // those.
-import type { Part } from '#scene/map/focus.ts';
+import type { Part } from '#scene/draw/map/focus.ts';
 import type { Lesson, LessonControl, LessonStep, MapDetail } from './lesson.ts';
 import { tourId } from './lesson.ts';
 

@@ -1,5 +1,5 @@
 // A practice exam: picks its tasks according to a curriculum's weights, and computes its score.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { SavedStep } from './attempt.ts';
 import type { Curriculum, Domain, TaskHead } from './lesson.ts';
 import type { Verdict } from './trial.ts';
@@ -39,6 +39,62 @@ export interface Exam extends ExamPlan {
   readonly questions: readonly Question[];
   /** The index of the open question. */
   readonly at: number;
+}
+
+/** One sitting of an exam, as it's kept. */
+export interface ExamAttempt extends Omit<Exam, 'at'> {
+  readonly startedAtMs: number;
+  /** Set once every question is graded. */
+  readonly percent?: number;
+}
+
+/** A key such as `cka-short:7`, as in a teacher's link. */
+export const scoreKey = (plan: ExamPlan): string => `${examName(plan)}:${plan.seed}`;
+
+export const attemptId = (attempt: ExamAttempt): string =>
+  `${scoreKey(attempt)}@${attempt.startedAtMs}`;
+
+/** Submitting early moves an exam's end forward, but never to before its start. */
+export const isAttemptAt = (exam: Exam, attempt: ExamAttempt): boolean =>
+  scoreKey(attempt) === scoreKey(exam) &&
+  attempt.startedAtMs <= exam.endsAtMs &&
+  exam.endsAtMs <= attempt.endsAtMs;
+
+/** The attempts, with the exam's latest state as one of them. A graded answer never changes. */
+export function withExam(
+  attempts: readonly ExamAttempt[],
+  exam: Exam | undefined,
+): readonly ExamAttempt[] {
+  if (exam === undefined) return attempts;
+
+  const { at: _at, ...sitting } = exam;
+  const known = attempts.findLast((each) => isAttemptAt(exam, each));
+  const isGraded = known?.percent !== undefined || known?.questions.some(({ verdict }) => verdict);
+  if (isGraded === true) return attempts;
+
+  const startedAtMs =
+    known?.startedAtMs ?? Math.max(0, exam.endsAtMs - examSizes[exam.size].minutes * 60_000);
+  const updated = withScore({ ...sitting, startedAtMs });
+  return known === undefined
+    ? [...attempts, updated]
+    : attempts.map((each) => (each === known ? updated : each));
+}
+
+/**
+ * Once every question has a verdict, adds the score. It then drops each run that a saved cluster
+ * has too, because attempts add up and share a few megabytes.
+ */
+export function withScore(attempt: ExamAttempt): ExamAttempt {
+  if (attempt.questions.some(({ verdict }) => verdict === undefined)) return attempt;
+
+  const questions = attempt.questions.map(({ saved, ...question }) => {
+    if (saved === undefined || !saved.work?.inputs.length) return question;
+
+    const { run: _run, work: _work, ...place } = saved;
+    return { ...question, saved: saved.record === undefined ? saved : place };
+  });
+
+  return { ...attempt, questions, percent: countPoints(questions).percent };
 }
 
 /** `cka-short`: an exam's name in links and reports. */

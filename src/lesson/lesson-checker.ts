@@ -1,12 +1,12 @@
 // Tracks a lesson from step to step. The session watches the step's goals, event by event. This
 // adds the state that only the page has: the learner's answers, the open tools, and the verdict of
 // a trial.
-import type { Problem } from '#scene/diagnosis/problem.ts';
-import type { Goal } from '#scene/goals/goal.ts';
-import type { CurrentValue } from '#scene/goals/measure.ts';
-import { untracked, type GoalMemory } from '#scene/goals/tracker.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
-import type { Moment } from '#scene/history/moments.ts';
+import type { Problem } from '#scene/judge/diagnosis/problem.ts';
+import type { Goal } from '#scene/judge/goals/goal.ts';
+import type { CurrentValue } from '#scene/judge/goals/measure.ts';
+import { untracked, type GoalMemory } from '#scene/judge/goals/tracker.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
+import type { Moment } from '#scene/record/moments.ts';
 import type { LearnerCommand, Watch, Watched, OpenEditor } from '#session/protocol.ts';
 import type { Ask, Lesson, LessonStep } from './lesson.ts';
 import { isTried, type Verdict } from './trial.ts';

@@ -1,7 +1,7 @@
 // A parsed lesson as plain data: its setup, questions, checks, and the prose of each language.
-import type { LayerName } from '#scene/map/focus.ts';
+import type { LayerName } from '#scene/draw/map/focus.ts';
 import type { PresetName } from '#actions/run.ts';
-import type { CheckBody, Comparison, Goal } from '#scene/goals/goal.ts';
+import type { CheckBody, Comparison, Goal } from '#scene/judge/goals/goal.ts';
 import type { KeyMomentFilter } from '#scene/key-moment.ts';
 import type { Problem } from './problem.ts';
 

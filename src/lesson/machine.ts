@@ -4,7 +4,7 @@
 // lesson.
 import type { Command } from '#actions/command.ts';
 import type { PresetName, RecordedInput, Run } from '#actions/run.ts';
-import { measure } from '#scene/goals/measure.ts';
+import { measure } from '#scene/judge/goals/measure.ts';
 import type { Control, Trial, TrialOutcome } from '#session/protocol.ts';
 import { commandOf, setupRun, withSetupAt, type TimedRun } from './actions.ts';
 import {
@@ -44,7 +44,7 @@ import { trialOf, verdictOf } from './trial.ts';
 import { isHarmless } from './tutor/path.ts';
 import { noAdvice, type Advice } from './tutor/remark.ts';
 import { Tutor } from './tutor/tutor.ts';
-import { sameData } from '#scene/history/diff.ts';
+import { sameData } from '#scene/record/diff.ts';
 
 /** The services that a `LessonMachine` needs from the page, or from a test. */
 export interface Dependencies {

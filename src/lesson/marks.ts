@@ -15,13 +15,17 @@ export interface Marks {
 /** How an attempt ended: unsolved, solved with help, finished, or solved alone. */
 export type Result = 'missed' | 'helped' | 'done' | 'alone';
 
+export const hadHelp = ({ wasHelped, usedShowMe }: Attempt): boolean =>
+  wasHelped === true || usedShowMe === true;
+
 /**
  * The result of a finished attempt. "Show me" counts as help in any step. A lesson without a step
- * to solve alone only counts as done.
+ * to solve alone only counts as done, and so does one that wasn't taken from its first step.
  */
-export function resultOf(lesson: Lesson, { wasHelped, usedShowMe }: Attempt): Result {
+export function resultOf(lesson: Lesson, attempt: Attempt): Result {
   if (!lesson.steps.some((step) => isUnassistedStep(lesson, step))) return 'done';
-  return wasHelped === true || usedShowMe === true ? 'helped' : 'alone';
+  if (hadHelp(attempt)) return 'helped';
+  return (attempt.firstStep ?? 0) > 0 ? 'done' : 'alone';
 }
 
 const daysUntilSecondTime = 7;

@@ -84,6 +84,9 @@ it.each([
 
 it('lands on the step that has the answer', () => {
   const search = new CourseSearch(english, glossary, toText);
+  const [best, all] = [search.find('pod'), search.find('pod', true)];
+  expect([best.isCut, all.isCut, all.hits.length > best.hits.length]).toEqual([true, false, true]);
+
   const [hit] = search.find('how do I make my app reachable from outside').hits;
   expect([hit?.notes.id, hit?.section]).toEqual(['expose', 'outside']);
 });

@@ -1,6 +1,6 @@
 // On-call incidents: today's incident, the daily streak, and the cost of an outage. Days are
 // counted from 1970-01-01 in UTC.
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import type { LessonView } from './lesson-checker.ts';
 import type { Lesson } from './lesson.ts';
 

@@ -1,5 +1,5 @@
 // Parses the checks in lesson.yaml.
-import type { CheckBody, Comparison, Goal } from '#scene/goals/goal.ts';
+import type { CheckBody, Comparison, Goal } from '#scene/judge/goals/goal.ts';
 import { settlingMs } from './help.ts';
 import type { Reader } from './reader.ts';
 

@@ -5,7 +5,7 @@ import remarkFrontmatter from 'remark-frontmatter';
 import remarkParse from 'remark-parse';
 import { unified } from 'unified';
 import { parse as parseYaml } from 'yaml';
-import { disasters } from '#scene/story/disasters.ts';
+import { disasters } from '#scene/tell/story/disasters.ts';
 import type { Block, EverydayQuestion, Inline, LessonProse, Parsed, StepProse } from './lesson.ts';
 import type { Problem } from './problem.ts';
 

@@ -1,5 +1,5 @@
 // Parses a step's `wrong` list: likely mistakes, and the conditions that trigger their replies.
-import type { Goal } from '#scene/goals/goal.ts';
+import type { Goal } from '#scene/judge/goals/goal.ts';
 import { faultKinds, standings, type Condition, type Hint, type WrongMove } from './lesson.ts';
 import { readAction } from './parse-action.ts';
 import { readBody } from './parse-check.ts';

@@ -1,6 +1,6 @@
 // Reads the values in lesson.yaml with their positions, so that every problem has a line number.
 import { isMap, isSeq, type LineCounter, type Node, type Pair } from 'yaml';
-import type { Comparison } from '#scene/goals/goal.ts';
+import type { Comparison } from '#scene/judge/goals/goal.ts';
 import type { Problem } from './problem.ts';
 
 export const lessonFile = 'lesson.yaml';

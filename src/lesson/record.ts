@@ -1,10 +1,10 @@
 // Turns a teacher's actions into a lesson's files. Actions become the setup and the solutions;
 // changes in the cluster become goals.
 import { stringify } from 'yaml';
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { Command } from '#actions/command.ts';
 import type { RecordedInput, Run } from '#actions/run.ts';
-import { measure } from '#scene/goals/measure.ts';
+import { measure } from '#scene/judge/goals/measure.ts';
 import { isReading } from './on-call.ts';
 import type { LessonFiles } from './lesson.ts';
 

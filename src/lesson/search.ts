@@ -22,6 +22,8 @@ export interface Hit {
 export interface Results {
   readonly terms: readonly Term[];
   readonly hits: readonly Hit[];
+  /** Whether weaker hits were left out, or weren't looked for. */
+  readonly isCut: boolean;
   /** Matches what to highlight, in its only group. */
   readonly highlight: RegExp | undefined;
 }
@@ -192,15 +194,16 @@ export class CourseSearch {
     );
   }
 
-  find(query: string): Results {
+  /** Only the best hits, unless `findsAll`. */
+  find(query: string, findsAll = false): Results {
     const stems = stemsOf(query);
-    if (stems.length === 0) return { terms: [], hits: [], highlight: undefined };
+    if (stems.length === 0) return { terms: [], hits: [], isCut: false, highlight: undefined };
 
     const words = this.weigh(stems);
     const sources = words.map(({ pattern }) => pattern.source).join('|');
     return {
       terms: this.findTerms(query, stems.join(' '), words),
-      hits: this.findHits(words, new RegExp(`(?<![a-z])${escapeRegExp(query.trim())}`, 'i')),
+      ...this.findHits(words, new RegExp(`(?<![a-z])${escapeRegExp(query.trim())}`, 'i'), findsAll),
       highlight: new RegExp(`((?:${sources})[a-z]*)`, 'i'),
     };
   }
@@ -263,21 +266,27 @@ export class CourseSearch {
   }
 
   /** Every lesson's best hit comes before any lesson's second, so that one can't hide the others. */
-  private findHits(words: readonly Word[], phrase: RegExp): readonly Hit[] {
-    // Scoring passages takes most of the time, so it's only done for the likeliest pages.
-    const likeliest = bestOf(
+  private findHits(words: readonly Word[], phrase: RegExp, findsAll: boolean) {
+    const [hitLimit, pageLimit] = findsAll ? [Infinity, Infinity] : [maxHits, maxPages];
+    const matched = bestOf(
       this.pages.map((page) => matchPage(page, words, phrase)),
-      maxHits,
+      Infinity,
     );
+    // Scoring passages takes most of the time, so it's only done for the likeliest pages.
+    const likeliest = matched.slice(0, hitLimit);
     const scored = likeliest.flatMap((page) => {
       const [first, ...others] = hitsIn(page, words, phrase);
       return first === undefined ? [] : [{ first, others, score: first.score + page.subject }];
     });
 
-    const best = bestOf(scored, maxPages);
-    return [...best.map(({ first }) => first), ...best.flatMap(({ others }) => others)].slice(
-      0,
-      maxHits,
-    );
+    const ranked = bestOf(scored, Infinity);
+    const best = ranked.slice(0, pageLimit);
+    const hits = [...best.map(({ first }) => first), ...best.flatMap(({ others }) => others)];
+    const isCut =
+      hits.length > hitLimit ||
+      ranked.length > pageLimit ||
+      (hits.length > 0 && matched.length > hitLimit);
+
+    return { hits: hits.slice(0, hitLimit), isCut };
   }
 }

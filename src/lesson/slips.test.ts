@@ -1,9 +1,10 @@
 // A property over the lessons' manifests, each with one slip: the help finds it, and never offers a
 // wrong repair. `FIRST_SEED` picks another sample.
 import { expect, it } from 'vitest';
-import { parseYamlNodes, toValue } from '#api/yaml/parse-yaml.ts';
+import { parseYamlNodes, toValue } from '#lang/yaml/parse-yaml.ts';
 import { checkAndRepair } from '#session/yaml/repair.ts';
 import { checkYaml } from '#session/yaml/yaml-check.ts';
+import { withRepair } from './tutor/repairs.ts';
 import { allSlips, type Slipped } from './testing/slips.ts';
 
 /** There are about 22,000 slips, which would take a minute. */
@@ -63,7 +64,7 @@ it('names the line of nine in ten slips', () => {
 it('never offers a wrong repair', () => {
   const wrong = results.filter(
     ({ text, original, repair }) =>
-      repair && valueOf(withLine(text, repair.line, repair.corrected)) !== valueOf(original),
+      repair && valueOf(withRepair(text, repair)) !== valueOf(original),
   );
 
   expect(wrong.map(nameOf)).toEqual([]);

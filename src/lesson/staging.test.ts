@@ -1,6 +1,6 @@
 // Tests manifest excerpts, and the mistakes that an author can make in a step's staging.
 import { expect, it } from 'vitest';
-import { rowId } from '#scene/map/focus.ts';
+import { rowId } from '#scene/draw/map/focus.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { excerpt, findCloseUp, manifestCloseUp } from './staging.ts';
 import { focusAt } from './step-focus.ts';

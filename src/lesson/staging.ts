@@ -11,20 +11,20 @@
 // object may not exist yet. A step without `picture` or `lanes` inherits those of the steps before
 // it.
 import { parseSelector } from '#api/meta/labels.ts';
-import { refOf } from '#scene/view/catalog.ts';
-import type { AnnotatedLine } from '#scene/closeups/annotated.ts';
-import { elected } from '#scene/closeups/subject.ts';
-import type { Subject } from '#scene/closeups/close-up.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import { refOf } from '#scene/model/catalog.ts';
+import type { AnnotatedLine } from '#scene/model/closeups/annotated.ts';
+import { elected } from '#scene/model/closeups/subject.ts';
+import type { Subject } from '#scene/model/closeups/close-up.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import {
   machineElementId,
   objectElementId,
   componentElementId,
   podElementId,
   type ElementId,
-} from '#scene/story/story.ts';
-import { layerNames } from '#scene/map/focus.ts';
-import type { Records } from '#scene/goals/measure.ts';
+} from '#scene/tell/story/story.ts';
+import { layerNames } from '#scene/draw/map/focus.ts';
+import type { Records } from '#scene/judge/goals/measure.ts';
 import type { Watched } from '#session/protocol.ts';
 import type { Reader } from './reader.ts';
 import {

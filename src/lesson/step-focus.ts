@@ -1,7 +1,7 @@
 // What the map opens for a lesson's step, and which layer it shows.
-import type { Records } from '#scene/goals/measure.ts';
-import { controlPlaneId, namespaceId, rowOf } from '#scene/map/focus.ts';
-import type { Focus, LayerName } from '#scene/map/focus.ts';
+import type { Records } from '#scene/judge/goals/measure.ts';
+import { controlPlaneId, namespaceId, rowOf } from '#scene/draw/map/focus.ts';
+import type { Focus, LayerName } from '#scene/draw/map/focus.ts';
 import { detailAt } from './controls.ts';
 import type { Lesson, LessonStep } from './lesson.ts';
 import { findStored, type Stored } from './staging.ts';

@@ -1,7 +1,7 @@
 // Tests that the checker reports how it tested, what it expected and what it saw, in both languages.
 import { expect, it } from 'vitest';
-import type { CheckBody } from '#scene/goals/goal.ts';
-import { formatText } from '#actions/formats.ts';
+import type { CheckBody } from '#scene/judge/goals/goal.ts';
+import { formatText } from '#text/formats.ts';
 import { describeTry, splitOutput } from './trial-feedback.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { filesOf } from './testing/folders.ts';

@@ -1,7 +1,7 @@
 // Describes a failed goal check: how the checker tested it, what it expected and what it saw.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { CheckBody } from '#scene/goals/goal.ts';
-import type { CurrentValue } from '#scene/goals/measure.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { CheckBody } from '#scene/judge/goals/goal.ts';
+import type { CurrentValue } from '#scene/judge/goals/measure.ts';
 
 const texts = defineTexts('judge', {
   request: 'Tested with a request.',

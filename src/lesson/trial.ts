@@ -1,13 +1,13 @@
 // The goals that are checked on a copy of the cluster: what it asks the session to run there,
 // and how it interprets the outcome.
-import { saysNotSimulated } from '#api/limits/not-simulated.ts';
+import { saysNotSimulated } from '#lib/not-simulated.ts';
 import type { Run } from '#actions/run.ts';
-import { sameData } from '#scene/history/diff.ts';
-import type { Stored } from '#scene/history/reducers/stored-object.ts';
+import { sameData } from '#scene/record/diff.ts';
+import type { Stored } from '#scene/record/reducers/stored-object.ts';
 import type { Served, Trial, TrialOutcome, ScriptResult } from '#session/protocol.ts';
-import type { CheckBody, Comparison, Goal } from '#scene/goals/goal.ts';
+import type { CheckBody, Comparison, Goal } from '#scene/judge/goals/goal.ts';
 import type { Lesson, LessonStep } from './lesson.ts';
-import { compare, measure, type Measured } from '#scene/goals/measure.ts';
+import { compare, measure, type Measured } from '#scene/judge/goals/measure.ts';
 
 /** The checker's result for each checked goal, by goal id. */
 export type Verdict = Readonly<Record<string, Measured>>;
@@ -166,7 +166,7 @@ function checkKept(
       return changed(object, '');
 
     const field = fields.find(
-      (path) => !sameData(valueAt(old, path.split('.')), valueAt(now, path.split('.'))),
+      (path) => !sameData(valuesAt(old, path.split('.')), valuesAt(now, path.split('.'))),
     );
     if (field !== undefined) return changed(object, field);
     // A workload that was scaled to zero counts as changed. Otherwise the learner could leave its
@@ -177,14 +177,14 @@ function checkKept(
   return { met: true, now: undefined };
 }
 
-const isScaledToZero = (object: Stored): boolean => valueAt(object, ['spec', 'replicas']) === 0;
+const isScaledToZero = (object: Stored): boolean => valuesAt(object, ['spec', 'replicas']) === 0;
 
 /** When the path reaches a list, it continues into each item. */
-function valueAt(value: unknown, path: readonly string[]): unknown {
+function valuesAt(value: unknown, path: readonly string[]): unknown {
   const [key, ...rest] = path;
   if (key === undefined) return value;
-  if (Array.isArray(value)) return value.map((item) => valueAt(item, path));
+  if (Array.isArray(value)) return value.map((item) => valuesAt(item, path));
   return typeof value === 'object' && value !== null
-    ? valueAt((value as Record<string, unknown>)[key], rest)
+    ? valuesAt((value as Record<string, unknown>)[key], rest)
     : undefined;
 }

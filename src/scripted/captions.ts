@@ -1,11 +1,11 @@
 // Puts a figure's captions together from what the page says: its chapters and its outcome.
-import { formatText } from '#actions/formats.ts';
-import type { Sentence } from '#actions/text.ts';
-import { factsOfRecords } from '#scene/facts/facts.ts';
-import { describeWorkloads } from '#scene/facts/workload.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
-import { rowId, shows, type Focus } from '#scene/map/focus.ts';
-import type { Chapter } from '#scene/story/chapters.ts';
+import { formatText } from '#text/formats.ts';
+import type { Sentence } from '#text/text.ts';
+import { factsOfRecords } from '#scene/model/facts/facts.ts';
+import { describeWorkloads } from '#scene/model/facts/workload.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
+import { rowId, shows, type Focus } from '#scene/draw/map/focus.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
 import type { Outcome } from '#session/protocol.ts';
 import { limits, type Script } from './script.ts';
 import { workloadsIn } from './situations.ts';

@@ -1,10 +1,10 @@
 // The recorder's session. Its clock advances only when the recorder says so.
 import { markAutomatic } from '#actions/automatic-line.ts';
 import type { Command } from '#actions/command.ts';
-import type { TracedRequest } from '#scene/story/traced-requests.ts';
-import { applyDiff } from '#scene/history/diff.ts';
-import type { PodRecord, SceneRecord } from '#scene/history/records.ts';
-import { isOwn } from '#scene/view/application.ts';
+import type { TracedRequest } from '#scene/tell/story/traced-requests.ts';
+import { applyDiff } from '#scene/record/diff.ts';
+import type { PodRecord, SceneRecord } from '#scene/record/records.ts';
+import { isOwn } from '#scene/model/application.ts';
 import type { SessionEvent } from '#session/connection.ts';
 import { LocalSession } from '#session/local-session.ts';
 import type { OpenWorld } from '#session/run/open-world.ts';
@@ -12,7 +12,7 @@ import { trailingMs } from '#session/playback/playhead.ts';
 import type { Control, Dot, Motion, Watched, Outcome } from '#session/protocol.ts';
 import { relayArgumentsFor } from '#tutorial/localhost-ports.ts';
 import { addOnKinds } from '#tutorial/needed-add-ons.ts';
-import type { Story } from '#scene/story/story.ts';
+import type { Story } from '#scene/tell/story/story.ts';
 import { frameMs } from './script.ts';
 import { fail, mistakes } from './texts.ts';
 

@@ -6,13 +6,13 @@ import { addOnsFile, markAutomatic } from '#actions/automatic-line.ts';
 import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
 import { metrics } from '#api/add-ons/metrics.ts';
-import { podVerdict } from '#scene/facts/verdicts.ts';
-import { applyDiff } from '#scene/history/diff.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
-import { noFocus, rowId } from '#scene/map/focus.ts';
-import { playActions } from '#scene/story/testing/play.ts';
-import { experiments, scriptOf } from '#scene/timeline/testing/experiments.ts';
-import { isOwn } from '#scene/view/application.ts';
+import { podVerdict } from '#scene/model/facts/verdicts.ts';
+import { applyDiff } from '#scene/record/diff.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
+import { noFocus, rowId } from '#scene/draw/map/focus.ts';
+import { playActions } from '#scene/tell/story/testing/play.ts';
+import { experiments, scriptOf } from '#scene/draw/timeline/testing/experiments.ts';
+import { isOwn } from '#scene/model/application.ts';
 import { LocalSession } from '#session/local-session.ts';
 import { openCluster } from '#session/run/open-cluster.ts';
 import { newRun, shopRun } from '#session/run/opening.ts';
@@ -653,6 +653,22 @@ test('edits give the frames of a new recording, and outlast a change of parts', 
     { caption: 'Mine', isCut: true },
     { caption: 'Up: </script>', isCut: false },
   ]);
+});
+
+test("a result's caption outlasts our wording, and is listed once the result is another", async () => {
+  const off = { do: 'power', machine: 'w2-k8s', on: false } as const;
+  const [early, late] = [await draftOf([off], 20), await draftOf([off], 420)];
+  const resultWith = (edits: CaptionEdits, { markup, footage }: typeof early) =>
+    captionOf(applyCaptions(footage, parse(edits.write(markup, footage, parse(markup)))), 'result');
+
+  // Format 1 had our sentence in place of the stop's key.
+  const edits = new CaptionEdits({ '611 w2-k8s  Words of an older release.': { caption: 'Mine' } });
+  expect(resultWith(edits, early)).toBe('Mine');
+  expect(Object.keys(edits.save())).toEqual(['611 w2-k8s  result:silent']);
+  expect(edits.unused(early.footage, parse(early.markup))).toEqual([]);
+
+  expect(resultWith(edits, late)).toBe(captionOf(late.recording, 'result'));
+  expect(edits.unused(late.footage, parse(late.markup))).toMatchObject([{ caption: 'Mine' }]);
 });
 
 test('a last exec is shown with its late effect, and an add-on after it is not', async () => {

@@ -1,7 +1,7 @@
 // The changes that Share's controls make to a figure's markup. They keep the author's comments.
 import { isMap, parseDocument, type Document, type YAMLMap, type YAMLSeq } from 'yaml';
 import { findScenes, headPattern, inertYaml } from './markup.ts';
-import { shownSteps, type Footage, type Script, type Segment, type Stop } from './script.ts';
+import { shownSteps, type Footage, type Script, type Stop } from './script.ts';
 import { applyCaptions } from './stops.ts';
 
 /** `change` gets the steps that are shown. The markup must be a valid script. */
@@ -93,12 +93,16 @@ function identify({ frames }: Footage, script: Script) {
       machine?: string;
     };
 
-    // What the author wrote about one result mustn't stand under a later one.
-    const nameOf = ({ key, text }: Segment) => (key === 'result' ? text : key);
-    return segments.map((segment) => ({
-      ...segment,
-      id: `${when} ${machine} ${line} ${nameOf(segment)}`,
-    }));
+    // What the author wrote about one situation mustn't stand under a later one.
+    const stepId = `${when} ${machine} ${line} `;
+    return segments.map((segment) => {
+      const { key, states } = segment;
+      return {
+        ...segment,
+        stepId,
+        id: stepId + (key === 'result' ? `result:${states.at(-1)}` : key),
+      };
+    });
   });
 }
 
@@ -119,6 +123,21 @@ export class CaptionEdits {
     return Object.fromEntries(changed);
   }
 
+  /** The captions that the author wrote for other stops than those of this footage. */
+  unused(footage: Footage, script: Script): readonly UnusedCaption[] {
+    const ids = new Set(identify(footage, script).flatMap((step) => step.map(({ id }) => id)));
+    return [...this.edits].flatMap(([id, { caption }]) =>
+      caption && !ids.has(id) ? { id, caption } : [],
+    );
+  }
+
+  /** Returns the function that brings the edit back. */
+  discard(id: string): () => void {
+    const edit = this.edits.get(id) ?? {};
+    this.edits.delete(id);
+    return () => this.edits.set(id, edit);
+  }
+
   /** Notes where the script differs from our own captions for its footage. */
   read(footage: Footage, script: Script): void {
     const steps = identify(footage, script);
@@ -137,8 +156,12 @@ export class CaptionEdits {
 
   /** Gives every segment a caption: the author's, or else ours. A spare one is cut, unless they have edited it. */
   write(markup: string, footage: Footage, script: Script): string {
+    const identified = identify(footage, script);
+    for (const result of identified.flat().filter(({ key }) => key === 'result'))
+      this.migrateResult(result);
+
     return editSteps(markup, (steps, document) => {
-      for (const [index, segments] of identify(footage, script).entries()) {
+      for (const [index, segments] of identified.entries()) {
         const step = steps[index];
         if (step === undefined || segments.length === 0) continue;
 
@@ -165,6 +188,28 @@ export class CaptionEdits {
       }
     });
   }
+
+  /**
+   * Format 1 identified a result by our sentence for it, which may have been reworded or translated
+   * since. Only a recording can tell its step's result, so this can't happen when a record is read.
+   */
+  private migrateResult(result: Record<'id' | 'stepId' | 'text', string>): void {
+    const { id, stepId, text } = result;
+    const saved = this.save();
+    const isSentence = (each: string) =>
+      each.startsWith(stepId) && !/^[a-z][\w:-]*$/.test(each.slice(stepId.length));
+    const old = stepId + text in saved ? stepId + text : Object.keys(saved).findLast(isSentence);
+    if (old === undefined || Object.keys(saved).some((each) => each.startsWith(`${stepId}result:`)))
+      return;
+
+    this.edits.delete(old);
+    this.edits.set(id, saved[old] ?? {});
+  }
+}
+
+export interface UnusedCaption {
+  readonly id: string;
+  readonly caption: string;
 }
 
 /** An author's edits, by the id of their segment. */

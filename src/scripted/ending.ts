@@ -1,8 +1,8 @@
 // Compares a draft's last frame with the page that it was made from.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { applyDiff } from '#scene/history/diff.ts';
-import { shortMachine } from '#scene/history/names.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { applyDiff } from '#scene/record/diff.ts';
+import { shortMachine } from '#scene/record/names.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { Footage } from './script.ts';
 import { workloadsIn } from './situations.ts';
 

@@ -1,9 +1,9 @@
 // A figure as one picture: its last frame, with each stop's number on that stop's actor, and the
 // captions as the key.
-import { verbatim } from '#actions/text.ts';
-import { applyDiff } from '#scene/history/diff.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
-import type { Arrow, ElementId } from '#scene/story/story.ts';
+import { verbatim } from '#text/text.ts';
+import { applyDiff } from '#scene/record/diff.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
+import type { Arrow, ElementId } from '#scene/tell/story/story.ts';
 import { drawnAs, isInControlPlane } from './parts.ts';
 import type { RecordedFrame, Recording, Stop } from './script.ts';
 import { diffBetween } from './stops.ts';

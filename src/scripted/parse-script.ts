@@ -1,16 +1,16 @@
 // Parses a scene's attributes and steps. Actions and goals are those of the lessons.
 import { isMap, isSeq, LineCounter, parseDocument, visit, YAMLMap, type Node } from 'yaml';
-import { languages, type Language } from '#actions/languages.ts';
+import { languages, type Language } from '#text/languages.ts';
 import type { Command } from '#actions/command.ts';
 import { presetNames, proxyModes, runtimeNames, type Run } from '#actions/run.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Action } from '#lesson/lesson.ts';
 import { readAction } from '#lesson/parse-action.ts';
 import { readBody, withSettling } from '#lesson/parse-check.ts';
 import type { Problem } from '#lesson/problem.ts';
 import { Reader } from '#lesson/reader.ts';
-import type { Goal } from '#scene/goals/goal.ts';
-import { layerNames } from '#scene/map/focus.ts';
+import type { Goal } from '#scene/judge/goals/goal.ts';
+import { layerNames } from '#scene/draw/map/focus.ts';
 import { newRun, shopRun } from '#session/run/opening.ts';
 import { readInput } from '#session/run/recorded-input.ts';
 import { withAddOnManifests } from './add-on-names.ts';

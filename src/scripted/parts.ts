@@ -1,10 +1,10 @@
 // Looks up the names in `show`, `highlight` and `notes`: groups, components, machines and workloads.
-import { first } from '#api/meta/order.ts';
+import { first } from '#lib/order.ts';
 import { findMachine } from '#lesson/actions.ts';
-import { rowOf } from '#scene/map/focus.ts';
-import type { MachineRecord, PodRecord, SceneRecord } from '#scene/history/records.ts';
-import { shortMachine } from '#scene/history/names.ts';
-import { jobOf } from '#scene/history/well-known.ts';
+import { rowOf } from '#scene/draw/map/focus.ts';
+import type { MachineRecord, PodRecord, SceneRecord } from '#scene/record/records.ts';
+import { shortMachine } from '#scene/record/names.ts';
+import { jobOf } from '#scene/record/well-known.ts';
 import {
   controlPlaneId,
   isRowId,
@@ -13,16 +13,16 @@ import {
   showsComponent,
   type Focus,
   type Part,
-} from '#scene/map/focus.ts';
+} from '#scene/draw/map/focus.ts';
 import {
   componentElementId,
   machineElementId,
   objectElementId,
   podElementId,
-} from '#scene/story/story.ts';
-import type { ElementId } from '#scene/story/story.ts';
-import { isOwn } from '#scene/view/application.ts';
-import { refOf } from '#scene/view/catalog.ts';
+} from '#scene/tell/story/story.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
+import { isOwn } from '#scene/model/application.ts';
+import { refOf } from '#scene/model/catalog.ts';
 import type { Direction, Name, Script, Staging } from './script.ts';
 
 const controlPlane = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];

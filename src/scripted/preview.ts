@@ -1,6 +1,6 @@
 // How a figure's last frame would look in either picture. It needs no second recording.
-import { applyDiff } from '#scene/history/diff.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import { applyDiff } from '#scene/record/diff.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import { stage } from './parts.ts';
 import { showRequests } from './request-frames.ts';
 import { undirected, type Footage, type RecordedFrame, type Recording } from './script.ts';

@@ -2,13 +2,13 @@
 // Nothing here reads the real time, so a script gives the same recording on every machine.
 import type { Command } from '#actions/command.ts';
 import { commandOf } from '#lesson/actions.ts';
-import type { Goal } from '#scene/goals/goal.ts';
-import { compare, type CurrentValue } from '#scene/goals/measure.ts';
-import { sameData } from '#scene/history/diff.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
-import { isRowId, shows, type Focus } from '#scene/map/focus.ts';
-import type { ElementId } from '#scene/story/story.ts';
-import { isSystemNamespace } from '#scene/view/application.ts';
+import type { Goal } from '#scene/judge/goals/goal.ts';
+import { compare, type CurrentValue } from '#scene/judge/goals/measure.ts';
+import { sameData } from '#scene/record/diff.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
+import { isRowId, shows, type Focus } from '#scene/draw/map/focus.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
+import { isSystemNamespace } from '#scene/model/application.ts';
 import type { OpenWorld } from '#session/run/open-world.ts';
 import { openingMs } from '#session/run/opening.ts';
 import type { Dot, Motion } from '#session/protocol.ts';
@@ -27,7 +27,7 @@ import { StepVisitors } from './step-visitors.ts';
 import { applyCaptions, diffBetween, framesToRead, lookUpCaption, repeatsOf } from './stops.ts';
 import { fail, mistakes, type Mistake } from './texts.ts';
 import { workloadsIn } from './situations.ts';
-import { fixedGroups } from '#scene/timeline/model.ts';
+import { fixedGroups } from '#scene/judge/availability/timeline.ts';
 import { describeChapter, describeResult, formatCaption } from './captions.ts';
 
 const minuteMs = 60_000;

@@ -1,10 +1,10 @@
 // What a figure adds to the page's sentences. The page has Details for this, and a figure has only its caption.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Job } from '#api/generated/batch-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { factsOfRecords } from '#scene/facts/facts.ts';
-import { shortImage, shortPod } from '#scene/history/names.ts';
-import type { PodRecord, SceneRecord } from '#scene/history/records.ts';
+import { factsOfRecords } from '#scene/model/facts/facts.ts';
+import { shortImage, shortPod } from '#scene/record/names.ts';
+import type { PodRecord, SceneRecord } from '#scene/record/records.ts';
 import { workloadsIn, type Workload } from './situations.ts';
 
 const texts = defineTexts('figureResult', {

@@ -1,8 +1,8 @@
 // Draws a request's stops on the frames of their step: its path so far, and whatever has decided.
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
 import type { Apps } from '#scene/answer-apps.ts';
-import { componentElementId, objectElementId, podElementId } from '#scene/story/story.ts';
-import type { ElementId } from '#scene/story/story.ts';
+import { componentElementId, objectElementId, podElementId } from '#scene/tell/story/story.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
 import { hasReached } from './requests.ts';
 import type { RecordedFrame, ShownRequest, Staging } from './script.ts';
 

@@ -1,7 +1,7 @@
 // The stops of requests that are written out by hand.
 import { expect, test } from 'vitest';
-import { formatText } from '#actions/formats.ts';
-import type { PodOnPath, TracedRequest } from '#scene/story/traced-requests.ts';
+import { formatText } from '#text/formats.ts';
+import type { PodOnPath, TracedRequest } from '#scene/tell/story/traced-requests.ts';
 import { findDecisions } from './requests.ts';
 
 const pod = (name: string, node: string): PodOnPath => ({

@@ -1,11 +1,11 @@
 // The stops of a command that sends requests: one for each decision on the way. Such a command changes
 // nothing, so it has no chapters.
 import type { Command } from '#actions/command.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { PodOnPath, TracedRequest } from '#scene/story/traced-requests.ts';
-import { shortList, shortMachine, shortPod } from '#scene/history/names.ts';
-import type { ElementId } from '#scene/story/story.ts';
-import { parseRef, type Ref } from '#scene/view/catalog.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { PodOnPath, TracedRequest } from '#scene/tell/story/traced-requests.ts';
+import { shortList, shortMachine, shortPod } from '#scene/record/names.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
+import { parseRef, type Ref } from '#scene/model/catalog.ts';
 import { requestStages, type RequestStage, type ShownRequest } from './script.ts';
 
 const texts = defineTexts('figureRequest', {

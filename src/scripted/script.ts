@@ -1,20 +1,20 @@
 // A scripted scene before it's played (`Script`) and after (`Recording`). Both are plain data.
-import type { Catalog } from '#actions/catalogs.ts';
-import type { Language } from '#actions/languages.ts';
+import type { Catalog } from '#text/catalogs.ts';
+import type { Language } from '#text/languages.ts';
 import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
 import type { Action } from '#lesson/lesson.ts';
-import type { TracedRequest } from '#scene/story/traced-requests.ts';
-import type { Goal } from '#scene/goals/goal.ts';
-import type { SceneDiff } from '#scene/history/records.ts';
-import type { MapDetails } from '#scene/map/details.ts';
-import type { Focus, LayerName } from '#scene/map/focus.ts';
-import type { Chapter } from '#scene/story/chapters.ts';
-import type { ElementId } from '#scene/story/story.ts';
+import type { TracedRequest } from '#scene/tell/story/traced-requests.ts';
+import type { Goal } from '#scene/judge/goals/goal.ts';
+import type { SceneDiff } from '#scene/record/records.ts';
+import type { MapDetails } from '#scene/draw/map/details.ts';
+import type { Focus, LayerName } from '#scene/draw/map/focus.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
 import type { Dot, Motion } from '#session/protocol.ts';
 import type { Apps } from '#scene/answer-apps.ts';
 import type { Mistake } from './texts.ts';
-import type { TimelineModel } from '#scene/timeline/model.ts';
+import type { TimelineModel } from '#scene/judge/availability/timeline.ts';
 
 /** The time between two frames. A GIF counts in hundredths of a second. */
 export const frameMs = 80;

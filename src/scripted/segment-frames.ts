@@ -1,10 +1,10 @@
 // Makes a segment's frames show what its caption tells: the right moment, with the right parts lit.
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { podVerdict } from '#scene/facts/verdicts.ts';
-import { applyDiff } from '#scene/history/diff.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
-import type { Chapter } from '#scene/story/chapters.ts';
-import { atOnceMs } from '#scene/story/hops.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import { podVerdict } from '#scene/model/facts/verdicts.ts';
+import { applyDiff } from '#scene/record/diff.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
+import { atOnceMs } from '#scene/tell/story/hops.ts';
 import type { Motion } from '#session/protocol.ts';
 import type { Caption } from './captions.ts';
 import { drawnAs } from './parts.ts';

@@ -1,10 +1,10 @@
 // Divides a step that has `captions` into segments: one for each chapter, and one for the result.
 // Each frame also gets the names of the states that it shows.
 import type { Command } from '#actions/command.ts';
-import type { Sentence } from '#actions/text.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
-import type { Chapter } from '#scene/story/chapters.ts';
-import { podElementId } from '#scene/story/story.ts';
+import type { Sentence } from '#text/text.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
+import { podElementId } from '#scene/tell/story/story.ts';
 import type { Motion } from '#session/protocol.ts';
 import {
   countDrawnPods,
@@ -29,7 +29,7 @@ import {
 } from './segment-frames.ts';
 import { findPodState, findSituation, type Situation } from './situations.ts';
 import { repeatsOf } from './stops.ts';
-import { sameData } from '#scene/history/diff.ts';
+import { sameData } from '#scene/record/diff.ts';
 import { describeTolerations } from './taints.ts';
 
 /**

@@ -1,12 +1,12 @@
 // Names the state that a frame shows, compared with the start of its step, so that a script can caption it.
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import type { PodRecord, SceneRecord } from '#scene/history/records.ts';
-import { rowId, rowOf } from '#scene/map/focus.ts';
-import { isOwn } from '#scene/view/application.ts';
-import { factsOfRecords } from '#scene/facts/facts.ts';
-import { describeNodes } from '#scene/facts/node.ts';
-import { describeComponents, describeEtcd } from '#scene/facts/control-plane.ts';
-import type { ElementId } from '#scene/story/story.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import type { PodRecord, SceneRecord } from '#scene/record/records.ts';
+import { rowId, rowOf } from '#scene/draw/map/focus.ts';
+import { isOwn } from '#scene/model/application.ts';
+import { factsOfRecords } from '#scene/model/facts/facts.ts';
+import { describeNodes } from '#scene/model/facts/node.ts';
+import { describeComponents, describeEtcd } from '#scene/model/facts/control-plane.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
 
 export interface Situation {
   /** Its key in a script's `captions`. docs/embedding-reference.md lists them. */

@@ -1,6 +1,6 @@
 // Gives each step its own count of the visitors' requests. The cluster's record has the last two
 // minutes, which may hold an earlier step's failures, and lack this one's.
-import type { SceneRecord, TrafficRecord } from '#scene/history/records.ts';
+import type { SceneRecord, TrafficRecord } from '#scene/record/records.ts';
 
 export class StepVisitors {
   /** By the record's id: the cluster's latest version, and the step's own. */

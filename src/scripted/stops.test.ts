@@ -1,6 +1,6 @@
 // What `captions` and `cut` make of a step's footage, and the numbered still of the result.
 import { expect, test } from 'vitest';
-import { noFocus } from '#scene/map/focus.ts';
+import { noFocus } from '#scene/draw/map/focus.ts';
 import { findScenes, type FoundScene } from './markup.ts';
 import { numberedStill } from './numbered-still.ts';
 import { parseScript } from './parse-script.ts';

@@ -1,7 +1,7 @@
 // Turns footage into a figure: gives each stop its caption and the time to read it, and drops those
 // that are cut. It runs no simulation, so Share does it again after every edit.
-import { applyDiff } from '#scene/history/diff.ts';
-import type { SceneDiff, SceneRecord } from '#scene/history/records.ts';
+import { applyDiff } from '#scene/record/diff.ts';
+import type { SceneDiff, SceneRecord } from '#scene/record/records.ts';
 import { keepEarlierPaths } from './request-frames.ts';
 import { frameMs, limits, readingMs, shownSteps } from './script.ts';
 import type { Footage, RecordedFrame, Recording, Script, Segment, Step, Stop } from './script.ts';

@@ -1,10 +1,10 @@
 // Says which of a figure's workloads tolerate a worker's taint. A story follows only one of them.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { toleratesTaint } from '#api/core/tolerations.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { blockingTaints, shortTaint } from '#scene/closeups/match/nodes.ts';
-import { shortList, shortMachine } from '#scene/history/names.ts';
+import { blockingTaints, shortTaint } from '#scene/model/closeups/match/nodes.ts';
+import { shortList, shortMachine } from '#scene/record/names.ts';
 
 const texts = defineTexts('figureTaint', {
   some: "Pods of {{tolerant, and}} tolerate the taint {{taint}} on {{node}}, and pods of {{others, and}} don't.",

@@ -1,5 +1,5 @@
 // The mistakes that a script can have, as its author reads them.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 
 /** One mistake. `line` counts from 1 in the steps, and is 0 for an attribute. */
 export interface Mistake {

@@ -1,19 +1,19 @@
 // The result of each query. A query's name determines its result type.
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { Run } from '#actions/run.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Completion } from '#cluster/completer.ts';
 import type { EventId } from '#kernel/host.ts';
-import type { Grant } from '#scene/apps/access.ts';
+import type { Grant } from '#scene/draw/apps/access.ts';
 import type { Apps } from '#scene/answer-apps.ts';
 import type { KeyMoment } from '#scene/key-moment.ts';
-import type { ChosenFocus } from '#scene/map/choose-focus.ts';
-import type { KeyEntry } from '#scene/history/key-store.ts';
-import type { Call } from '#scene/causes/call.ts';
-import type { TracedRequest } from '#scene/story/traced-requests.ts';
-import type { Overview } from '#scene/overview/model.ts';
-import type { Story } from '#scene/story/story.ts';
-import type { WhyStep } from '#scene/history/why.ts';
+import type { ChosenFocus } from '#scene/draw/map/choose-focus.ts';
+import type { KeyEntry } from '#scene/record/key-store.ts';
+import type { Call } from '#scene/model/causes/call.ts';
+import type { TracedRequest } from '#scene/tell/story/traced-requests.ts';
+import type { Overview } from '#scene/draw/overview/model.ts';
+import type { Story } from '#scene/tell/story/story.ts';
+import type { WhyStep } from '#scene/record/why.ts';
 import type { OwnCopy } from './copies/own-copy.ts';
 import type { PacketPath } from './queries/packet-path.ts';
 import type {
@@ -28,10 +28,10 @@ import type {
 import type { YamlProblem } from './yaml/yaml-check.ts';
 import type { Offer } from './yaml/yaml-completion.ts';
 import type { FieldHelp } from './yaml/yaml-help.ts';
-import type { CloseUp } from '#scene/closeups/close-up.ts';
-import type { Additions } from '#scene/diagnosis/additions.ts';
-import type { TimelineModel } from '#scene/timeline/model.ts';
-import type { Chapter } from '#scene/story/chapters.ts';
+import type { CloseUp } from '#scene/model/closeups/close-up.ts';
+import type { Additions } from '#scene/judge/diagnosis/additions.ts';
+import type { TimelineModel } from '#scene/judge/availability/timeline.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
 
 /** One version of a key in etcd. The value of a deleted key is null. */
 export interface KeyVersion {
@@ -60,8 +60,11 @@ export interface Answers {
   readonly 'etcd-keys': {
     readonly revision: number;
     readonly keys: readonly KeyEntry[];
+    /** Whether `limit` has cut `keys`. It doesn't apply to `folders`. */
     readonly more: boolean;
+    readonly folders?: Readonly<Record<string, number>>;
   };
+  readonly 'key-of': string | undefined;
   readonly focus: ChosenFocus | undefined;
   readonly 'has-story': boolean;
   readonly calls: readonly Call[];

@@ -1,10 +1,10 @@
 // Tests a session on a whole cluster by simulating what a page sees and does.
 import type { Completion } from '#cluster/completer.ts';
 import { describe, expect, it } from 'vitest';
-import type { PodRecord } from '#scene/history/records.ts';
+import type { PodRecord } from '#scene/record/records.ts';
 import { openCluster } from './run/open-cluster.ts';
 import type { PacketPath } from './queries/packet-path.ts';
-import type { Story } from '#scene/story/story.ts';
+import type { Story } from '#scene/tell/story/story.ts';
 import type { Run } from '#actions/run.ts';
 import { protocolVersion } from '#actions/run.ts';
 import { Driver } from './testing/drive.ts';
@@ -176,7 +176,7 @@ describe('a session', () => {
     expect(driver.frame.nowMs).toBeLessThan(atMs - 200_000);
   });
 
-  it('brings back what a command in the past has discarded, when that command is undone', () => {
+  it('brings back what a fork has left, once the commands after it and the fork are undone', () => {
     const driver = started();
     const beforeMs = driver.frame.nowMs;
     driver.pass(1000);
@@ -185,8 +185,10 @@ describe('a session', () => {
     expect(ready(driver)).toBe(2);
     driver.control({ control: 'pause' });
     driver.control({ control: 'seek', toMs: beforeMs });
+    driver.control({ control: 'fork' });
     for (const line of ['kubectl get pods', 'kubectl get nodes'])
       driver.command({ do: 'run', machine: 'laptop', line });
+    driver.control({ control: 'undo' });
     driver.control({ control: 'undo' });
     expect(pods(driver)).toHaveLength(0);
     driver.control({ control: 'undo' });
@@ -262,7 +264,40 @@ describe('a session', () => {
     expect(driver.frame.nowMs).toBe(driver.frame.endMs);
   });
 
-  it('forks where a person acts in the past, as a fresh run with the same inputs does', () => {
+  it.each([
+    { control: 'seek', toMs: upMs + 500 },
+    { control: 'review', atMs: upMs + 500 },
+  ] as const)('runs a command in the present after a $control', (lookBack) => {
+    const driver = started();
+    driver.pass(1000);
+    apply(driver);
+    driver.pass(8000);
+    driver.control({ control: 'pause' });
+
+    const { endMs } = driver.frame;
+    driver.control(lookBack);
+    expect(pods(driver)).toHaveLength(0);
+    expect(
+      driver.command({ do: 'run', machine: 'laptop', line: 'kubectl get nodes' }),
+    ).toMatchObject({ atMs: endMs });
+    expect(driver.frame.playhead.kind).toBe('live');
+    expect(ready(driver)).toBe(2);
+  });
+
+  it('forks only once for two forks in a row, and not at all in the present', () => {
+    const driver = started();
+    apply(driver);
+    driver.pass(2000);
+    driver.control({ control: 'fork' });
+    expect(driver.restarts).toBe(1);
+
+    driver.control({ control: 'seek', toMs: upMs + 500 });
+    driver.session.receive({ kind: 'control', control: { control: 'fork' } });
+    driver.control({ control: 'fork' });
+    expect(driver.restarts).toBe(2);
+  });
+
+  it('forks at the moment that is shown, as a fresh run with the same inputs does', () => {
     const driver = started();
     apply(driver);
     driver.pass(2000);
@@ -271,6 +306,8 @@ describe('a session', () => {
     driver.control({ control: 'seek', toMs: upMs + 15_000 });
 
     const atMs = driver.frame.nowMs;
+    driver.control({ control: 'fork' });
+
     const answer = driver.command({ do: 'power', machine: 'w1-k8s', on: false });
     expect(answer).toMatchObject({ kind: 'accepted', atMs });
     driver.control({ control: 'pause' });

@@ -1,5 +1,5 @@
 // One run of one block: its output so far, and how it ended.
-import { saysNotSimulated } from '#api/limits/not-simulated.ts';
+import { saysNotSimulated } from '#lib/not-simulated.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { TerminalState } from './terminal-state.ts';
 

@@ -1,5 +1,6 @@
 // The block parser, which classifies each code block in a tutorial. It's used for both Markdown and
 // HTML.
+import { withPlainSpaces } from '#actions/pasted/characters.ts';
 import { findCommands, manifestArguments } from './commands.ts';
 
 /** A code block as the author wrote it. */
@@ -80,7 +81,7 @@ export function dedent(text: string): string {
 
 function normalize(text: string): string {
   // Control characters would reach the terminal as keystrokes that the reader can't see.
-  const visible = text.replaceAll('\u00a0', ' ').replace(/[^\P{Cc}\n\t]|[\u200b\ufeff]/gu, '');
+  const visible = withPlainSpaces(text).replace(/[^\P{Cc}\n\t]/gu, '');
   const lines = dedent(visible).trimEnd().split('\n');
   const isNumbered = lines.length > 1 && lines.every((line, at) => parseInt(line) === at + 1);
   const code = dedent(isNumbered ? visible.replace(/^ *\d+[.:|\t]?/gm, '') : visible);

@@ -1,4 +1,5 @@
 // Finds the commands in a shell block, leaving out prompts, comments and sample output.
+import { shellPrompt } from '#actions/pasted/characters.ts';
 
 /** A block without a prompt counts as shell code only if it starts with one of these. */
 const knownPrograms = new Set(
@@ -10,9 +11,6 @@ const knownPrograms = new Set(
   telnet redis-cli psql chown ln whoami uname bash exit for while until if`.split(/\s+/),
 );
 
-/** `$`, `%`, `user@host:~$`, `[root@host ~]#`, `master $` and busybox's `/ #`. */
-const shellPrompt =
-  /^\s*(?:\(\S+\) )?(?:[$%❯➜]|(?:\[ ?[\w.-]+@[^\]]+\]|[\w.-]+@[\w.-]+(?:[: ][^\s$#]*)?|[~/][\w./-]*) ?[$#%]|[\w-]+ ?\$)(?: +|$)/;
 /** These also start a comment or a redirection, so they need more evidence. */
 const ambiguousPrompt = /^\s*[#>] +/;
 

@@ -1,6 +1,6 @@
 // Determines which of the author's files a command reads.
 import { home, isHomeName } from '#actions/home.ts';
-import { tryParseYaml } from '#api/yaml/parse-yaml.ts';
+import { tryParseYaml } from '#lang/yaml/parse-yaml.ts';
 import { commandLine, manifestArguments } from './commands.ts';
 
 /** Programs whose operands are files or folders. */

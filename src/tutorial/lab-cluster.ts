@@ -1,7 +1,7 @@
 // Makes the cluster behave like the local ones that labs assume. Each add-on starts when it's first
 // needed, which keeps the first command fast, and Services answer on localhost.
 import { markAutomatic } from '#actions/automatic-line.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { BlockRun } from './block-run.ts';
 import type { Cluster, Reader } from './context.ts';

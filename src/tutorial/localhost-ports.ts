@@ -2,7 +2,7 @@
 // `minikube tunnel`.
 import type { Service } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { addressesOf, ofKind } from './foreign-values.ts';
 
 const isIngressController = ({ metadata }: Service): boolean =>

@@ -1,7 +1,7 @@
 // Finds the parts of a command that the reader must replace, and the live objects that match them.
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { ascending } from '#api/meta/order.ts';
+import { ascending } from '#lib/order.ts';
 import { commandLine } from './commands.ts';
 import {
   addressesOf,

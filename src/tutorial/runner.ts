@@ -1,8 +1,8 @@
 // Runs blocks in a cluster's terminal, one command at a time. The page and `terrarium check` share it.
 import type { Command, TerminalPlace } from '#actions/command.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { notSimulated } from '#api/limits/not-simulated.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { BlockRun } from './block-run.ts';
 import type { Block } from './block.ts';
 import { claimsOf } from './claims.ts';

@@ -35,3 +35,9 @@ test.each([
   ['several documents', `${file}---\n${file}`, 'replicas: 3'],
   ['a template', 'a: {{ .Values.a }}\nb: 1', 'b: 2'],
 ])('%s is ambiguous', (_, text, fragment) => expect(mergeFragment(text, fragment)).toBeUndefined());
+
+test('other values stay as they were written', () => {
+  const rest =
+    'defaultMode: 0400\nb: 1.10\nc: 0x1F\nd: 1e3\ne: on\nf: ~\ng:\nh: 12345678901234567890\ni: +1\nj: "1"\n';
+  expect(mergeFragment(`mode: "a"\n${rest}`, 'mode: 0644')).toBe(`mode: 0644\n${rest}`);
+});

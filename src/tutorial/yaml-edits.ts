@@ -1,5 +1,5 @@
 // Compares a block with the YAML file that it would change, and merges a fragment into that file.
-import { isMap, isScalar, isSeq, parseAllDocuments, visit, type YAMLMap } from 'yaml';
+import { isMap, isScalar, isSeq, parseAllDocuments, visit, type Scalar, type YAMLMap } from 'yaml';
 
 /** The library's check for duplicate keys takes quadratic time. */
 const maxLength = 50_000;
@@ -7,7 +7,8 @@ const maxLength = 50_000;
 function parseMapping(text: string) {
   if (text.length > maxLength) return undefined;
 
-  const [document, ...others] = parseAllDocuments(text);
+  // In this schema every scalar is a string, so `0400` and `1.10` are printed as they were written.
+  const [document, ...others] = parseAllDocuments(text, { schema: 'failsafe' });
   if (document === undefined || others.length > 0 || document.errors.length > 0) return undefined;
   return isMap(document.contents) ? { document, root: document.contents } : undefined;
 }
@@ -20,8 +21,11 @@ function containsKey(map: YAMLMap, wanted: string): boolean {
 
 const nameOf = (item: unknown): unknown => (isMap(item) ? item.get('name') : undefined);
 
+const isNull = (node: Scalar): boolean =>
+  node.type === 'PLAIN' && /^(|~|null)$/i.test(String(node.value));
+
 const isEmpty = (node: unknown): boolean =>
-  isMap(node) || isSeq(node) ? node.items.length === 0 : !isScalar(node) || node.value === null;
+  isMap(node) || isSeq(node) ? node.items.length === 0 : !isScalar(node) || isNull(node);
 
 /** An item without a match could either join the list or replace it, so that's ambiguous. */
 function mergeItems(existing: readonly unknown[], items: readonly unknown[]): boolean {
@@ -39,7 +43,8 @@ function mergeMaps(target: YAMLMap, fragment: YAMLMap): boolean {
     const existing: unknown = target.get(name, true);
     // A fragment often leaves out its parents, so it may mean a field that's nested more deeply.
     if (!target.has(name) && containsKey(target, name)) return false;
-    if (isScalar(value) && /^(\.{3,}|…|null)$/.test(String(value.value))) return false;
+    if (isScalar(value) && (isNull(value) || /^(\.{3,}|…)$/.test(String(value.value))))
+      return false;
 
     if (isEmpty(existing) || (isScalar(existing) && isScalar(value))) {
       target.set(name, value);

@@ -1,6 +1,6 @@
 // The Web Worker's entry point. It handles incoming and outgoing messages, and real time. The
 // simulation doesn't depend on running in a worker.
-import { addCatalog } from '#actions/catalogs.ts';
+import { addCatalog } from '#text/catalogs.ts';
 import type { RecordReply, RecordRequest } from '#scripted/script.ts';
 import { openCluster, bootSnapshots } from '#session/run/open-cluster.ts';
 import type { FromSession, ToSession } from '#session/protocol.ts';

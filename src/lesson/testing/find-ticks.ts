@@ -1,6 +1,6 @@
 // Finds the mutations of a lesson's solutions that still complete their step. Each one is either
 // another correct solution, or shows that a goal accepts too much.
-import { sameData } from '#scene/history/diff.ts';
+import { sameData } from '#scene/record/diff.ts';
 import type { Lesson } from '../lesson.ts';
 import { movesOf, type SolutionCommand } from '../tutor/path.ts';
 import { createDice } from '../variants.ts';

@@ -1,10 +1,10 @@
 // A page without a browser, for testing lessons. It builds the scene from the same messages as the
 // real page, on a clock that the test controls.
 import type { Apps } from '#scene/answer-apps.ts';
-import type { CloseUp, Subject } from '#scene/closeups/close-up.ts';
-import { applyDiff } from '#scene/history/diff.ts';
-import { measure } from '#scene/goals/measure.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { CloseUp, Subject } from '#scene/model/closeups/close-up.ts';
+import { applyDiff } from '#scene/record/diff.ts';
+import { measure } from '#scene/judge/goals/measure.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { Answers } from '#session/answers.ts';
 import { openCluster } from '#session/run/open-cluster.ts';
 import type { Command } from '#actions/command.ts';
@@ -17,7 +17,7 @@ import type {
   Watched,
 } from '#session/protocol.ts';
 import type { KeyMomentQuery } from '#scene/key-moment.ts';
-import type { Moment } from '#scene/history/moments.ts';
+import type { Moment } from '#scene/record/moments.ts';
 import type { Run } from '#actions/run.ts';
 import { newRun, openingMs } from '#session/run/opening.ts';
 import type { SessionEvent } from '#session/connection.ts';

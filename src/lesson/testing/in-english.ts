@@ -1,6 +1,6 @@
 // Prints what the tutor says, for tests.
-import type { Sentence } from '#actions/text.ts';
-import { formatText } from '#actions/formats.ts';
+import type { Sentence } from '#text/text.ts';
+import { formatText } from '#text/formats.ts';
 import type { Advice, Remark } from '../tutor/remark.ts';
 
 /** What the card shows for the tutor's remark, in English. */

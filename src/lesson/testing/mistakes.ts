@@ -3,7 +3,7 @@
 // or a node's name as the picture shortens it.
 import type { Command } from '#actions/command.ts';
 import { home } from '#actions/home.ts';
-import type { MachineRecord } from '#scene/history/records.ts';
+import type { MachineRecord } from '#scene/record/records.ts';
 import { faultOf } from '../tutor/faults.ts';
 import { lineOf, type SolutionCommand } from '../tutor/path.ts';
 import type { HeadlessPage } from './headless-page.ts';

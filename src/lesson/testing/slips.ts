@@ -35,6 +35,8 @@ const slips: Readonly<Record<string, (line: string) => string>> = {
   'the plural of a kind': (line) => line.replace(/(?<=^kind: )\w+/, swapPlural),
   'no quotes': (line) => line.replace(/(['"])([\d.]+|true|false)\1/, '$2'),
   'curly quotes': (line) => line.replace(/'(.*?)'/, '‘$1’').replace(/"(.*?)"/, '“$1”'),
+  'no closing quote': (line) => line.replace(/^([^"'#]*(["'])[^"']+)\2/, '$1'),
+  'an equals sign': (line) => line.replace(/(?<=^ *(- )?\w+): /, ' = '),
   'a curly closing quote': (line) => line.replace(/('.*?)'/, '$1’').replace(/(".*?)"/, '$1”'),
 };
 

@@ -1,6 +1,6 @@
 // A copy of a lesson's cluster at the start of one step, on which a test can make a mistake. It has
 // no tutor, so nothing is rehearsed.
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import { commandOf, type TimedRun } from '../actions.ts';
 import { LessonChecker, type StepState } from '../lesson-checker.ts';
 import type { Action, Lesson } from '../lesson.ts';

@@ -1,8 +1,8 @@
 // Finds the subjects that a lesson highlights, but that the step's picture doesn't draw either
 // before or after the step.
-import type { AppGraph, Card } from '#scene/apps/graph.ts';
+import type { AppGraph, Card } from '#scene/model/apps/graph.ts';
 import type { KeyMomentQuery } from '#scene/key-moment.ts';
-import { objectElementId, type ElementId } from '#scene/story/story.ts';
+import { objectElementId, type ElementId } from '#scene/tell/story/story.ts';
 import type { Lesson, LessonStep, StepPicture } from '../lesson.ts';
 import { findCloseUp, findLit, lanesAt, needsNoSubject, pictureAt } from '../staging.ts';
 import type { HeadlessPage } from './headless-page.ts';

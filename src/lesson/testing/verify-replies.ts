@@ -1,6 +1,6 @@
 // Tests a lesson's written replies while `play` solves it: each example of a mistake must get its
 // own reply and leave the step unsolved, and no correct solution may get one.
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { TimedRun } from '../actions.ts';
 import type { Lesson, LessonStep, Reply } from '../lesson.ts';
 import { findReply } from '../tutor/replies.ts';

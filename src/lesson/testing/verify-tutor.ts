@@ -1,7 +1,7 @@
 // Tests the tutor: makes mistakes in a lesson, records the tutor's remarks, and then checks them
 // against the learner's own cluster, where it also follows every fix that the tutor suggests.
 import { home } from '#actions/home.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { SavedStep } from '../attempt.ts';
 import { patienceMs } from '../help.ts';
 import type { Lesson, LessonStep } from '../lesson.ts';

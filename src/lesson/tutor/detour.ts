@@ -8,8 +8,8 @@
 //
 // Invariants: the learner's own run is never changed. A deviation is blamed only if the next step
 // fails now, and works once the run is undone to just before it. In any doubt, there is no detour.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { Records } from '#scene/goals/measure.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { Records } from '#scene/judge/goals/measure.ts';
 import type { LearnerCommand } from '#session/protocol.ts';
 import type { TimedRun } from '../actions.ts';
 import { graceMs } from '../help.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { NetChange } from '#scene/goals/changes.ts';
+import type { NetChange } from '#scene/judge/goals/changes.ts';
 import { inEnglish } from '../testing/in-english.ts';
 import { describeSurplus, describeWords, findDifference } from './differences.ts';
 

@@ -1,11 +1,11 @@
 // Finds where the learner's work contradicts the step's text, either in the objects changed or in the
 // words of a command. The solution only says where to look: another approach may be just as correct.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { NetChange } from '#scene/goals/changes.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { NetChange } from '#scene/judge/goals/changes.ts';
 import { failureTexts, subcommands } from './failures.ts';
 import type { Fix, Remark } from './remark.ts';
 import { isSlipOf, mentions, type WordDifference, wordsOf } from './words.ts';
-import { shortList } from '#scene/history/names.ts';
+import { shortList } from '#scene/record/names.ts';
 
 const texts = defineTexts('tutor', {
   replicas: 'You asked for {{value, replica|replicas}}.',

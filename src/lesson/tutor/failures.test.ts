@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { LearnerCommand } from '#session/protocol.ts';
 import { inEnglish } from '../testing/in-english.ts';
 import { run, typed } from '../testing/typed.ts';
@@ -61,7 +61,6 @@ it.each([
 });
 
 const errors: readonly (readonly [output: string, remark: string])[] = [
-  ['bash: $: command not found', 'The `$` is the shell prompt, not part of the command.'],
   [
     'bash: ㅏㅕㅠㄷㅊ시: command not found',
     'That’s in Korean. Switch your keyboard to English to type commands.',
@@ -372,11 +371,12 @@ it.each<[line: string, wanted: string, remark: string, output?: string]>([
     'error validating "base/kustomization.yaml"',
   ],
   ['kubectl apply -k base', 'ls', '', 'error reading "base/kustomization.yaml"'],
+  ['$ ls', 'ls', 'The `$` is the shell prompt, not part of the command. Run `ls`.'],
   ['kubectl get ...', 'ls', '`...` is a blank. Replace it with the missing text.'],
   [
     'kubectl get pods —watch',
     'ls',
-    'The command contains `—`, which isn’t a plain hyphen or a straight quote. Replace `—watch` with `--watch`.',
+    'The command contains `—`, which isn’t a plain hyphen. Replace `—watch` with `--watch`.',
   ],
   ['kubectl get pods - A', 'kubectl get pods -A', 'That command failed. Replace `- A` with `-A`.'],
   [

@@ -1,12 +1,14 @@
 // Explains in plain language why a command failed. The sentences state only what the error and the
 // cluster prove. Any guess at what the learner meant is a candidate fix, to be tested first.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { Records } from '#scene/goals/measure.ts';
-import { shortMachine, shortPod } from '#scene/history/names.ts';
+import { cleanCommand } from '#actions/pasted/command.ts';
+import { describeInCommand } from '#actions/pasted/texts.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { Records } from '#scene/judge/goals/measure.ts';
+import { shortMachine, shortPod } from '#scene/record/names.ts';
 import type { LearnerCommand, UnknownField, YamlRepair } from '#session/protocol.ts';
 import { editFix, recreateFix, retypeFix, runFix, slipFixes, spellingFixes } from './fixes.ts';
 import type { Fix, Remark } from './remark.ts';
-import { describeRepair } from './repairs.ts';
+import { describeRepair, withRepair } from './repairs.ts';
 import {
   compareWords,
   findWhole,
@@ -22,8 +24,6 @@ export const failureTexts = defineTexts('tutor', {
   failed: 'That command failed.',
   part: 'That’s only part of the command.',
   blank: '`...` is a blank. Replace it with the missing text.',
-  typographic: 'The command contains `{{word}}`, which isn’t a plain hyphen or a straight quote.',
-  prompt: 'The `$` is the shell prompt, not part of the command.',
   keyboard: 'That’s in Korean. Switch your keyboard to English to type commands.',
   letter: '`-{{digit}}` has a digit where a letter belongs.',
   notInPod: 'That ran on your laptop, not inside a pod.',
@@ -424,7 +424,6 @@ const readMissingImage: Reader = ([word = ''], { line }) => {
 
 /** The first pattern that matches the output wins. */
 const readers: readonly (readonly [RegExp, Reader])[] = [
-  [/\$: command not found/, correcting(texts.prompt, (line) => line.replace(/^\s*\$ /, ''))],
   [/\p{Script=Hangul}\S*: command not found/u, saying(texts.keyboard)],
   [/(\S+): command not found/, noProgram],
   [/exec: "(\S+)": executable file not found/, unknown(texts.noProgram)],
@@ -568,22 +567,23 @@ function offerRepair(repair: YamlRepair, turn: LearnerCommand): Remark {
   const { sentence, detail } = describeRepair(repair);
   if (!repair.isEnough) return { sentence, detail };
 
-  const lines = turn.manifest?.split('\n') ?? [];
-  const text = lines.map((each, at) => (at === repair.line - 1 ? repair.corrected : each));
-  return { sentence, candidates: editFix(turn, text.join('\n'), detail) };
+  const text = withRepair(turn.manifest ?? '', repair);
+  return { sentence, candidates: editFix(turn, text, detail) };
 }
 
-/** Finds an unfilled gap, or a phone's smart dashes and quotes. */
+/** Finds an unfilled gap, or what pasting or a phone's keyboard has changed. */
 function describeCharacters(line: string): Remark | undefined {
   // In quotes, after a word or on a line of its own, `...` is ordinary text or YAML.
   const unquoted = line.replaceAll(/'[^']*'|"[^"]*"/g, '');
   if (/(?<![a-z\n])\.\.\.(\s|$)/.test(unquoted)) return { sentence: texts.blank() };
 
-  const [sign] = /[—–“”‘’]/.exec(line) ?? [];
-  if (sign === undefined) return undefined;
-
-  const plain = line.replaceAll(/[—–]/g, '--').replaceAll(/[“”]/g, '"').replaceAll(/[‘’]/g, "'");
-  return { sentence: texts.typographic({ word: sign }), candidates: [retypeFix(line, plain)] };
+  const cleaned = cleanCommand(line);
+  return (
+    cleaned && {
+      sentence: describeInCommand(cleaned.findings[0]),
+      candidates: [retypeFix(line, cleaned.text)],
+    }
+  );
 }
 
 /**

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import { inEnglish } from '../testing/in-english.ts';
 import { explainFault, faultOf, type Fault, type FaultContext } from './faults.ts';
 

@@ -1,8 +1,8 @@
 // Explains a fault that missed its mark: the wrong component, machine or kind of fault, or one too
 // many. Machines are compared by role, since any worker is usually as good as the solution's.
 import type { Command } from '#actions/command.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import { mentions } from './words.ts';
 
 const texts = defineTexts('tutor', {

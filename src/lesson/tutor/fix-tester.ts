@@ -1,6 +1,6 @@
 // Runs the tutor's candidate fixes on a copy of the cluster, and picks the one that helps most.
 import type { Command } from '#actions/command.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { LearnerCommand } from '#session/protocol.ts';
 import type { TimedRun } from '../actions.ts';
 import { rehearse, settleTimeoutMs } from './rehearsal.ts';

@@ -1,6 +1,6 @@
 // Builds the commands and edits that might fix a mistake. They're only guesses: the learner sees
 // one only after `fix-tester.ts` has run it on a copy of the cluster.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { LearnerCommand } from '#session/protocol.ts';
 import { lineOf } from './path.ts';
 import type { Fix } from './remark.ts';

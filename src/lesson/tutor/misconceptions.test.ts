@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { NetChange } from '#scene/goals/changes.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { NetChange } from '#scene/judge/goals/changes.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import { inEnglish } from '../testing/in-english.ts';
 import { typed } from '../testing/typed.ts';
 import {

@@ -1,8 +1,8 @@
 // Recognizes commands that are well formed, but rest on a wrong idea of how Kubernetes works.
-import { defineTexts } from '#actions/text.ts';
-import type { NetChange } from '#scene/goals/changes.ts';
-import type { Records } from '#scene/goals/measure.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import { defineTexts } from '#text/text.ts';
+import type { NetChange } from '#scene/judge/goals/changes.ts';
+import type { Records } from '#scene/judge/goals/measure.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { LearnerCommand } from '#session/protocol.ts';
 import { failureTexts } from './failures.ts';
 import { retypeFix } from './fixes.ts';

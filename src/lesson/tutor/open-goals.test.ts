@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { measure } from '#scene/goals/measure.ts';
-import type { CheckBody } from '#scene/goals/goal.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import { measure } from '#scene/judge/goals/measure.ts';
+import type { CheckBody } from '#scene/judge/goals/goal.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import { inEnglish } from '../testing/in-english.ts';
 import { describeBroken, describeNearMiss } from './open-goals.ts';
 

@@ -1,9 +1,9 @@
 // Describes what the cluster has instead of what a goal asks for. It doesn't use the solution.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { labelTexts } from '#scene/closeups/match/table.ts';
-import type { CheckBody } from '#scene/goals/goal.ts';
-import { compare, pods, type CurrentValue, type Records } from '#scene/goals/measure.ts';
-import type { PodRecord } from '#scene/history/records.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { labelTexts } from '#scene/model/closeups/match/table.ts';
+import type { CheckBody } from '#scene/judge/goals/goal.ts';
+import { compare, pods, type CurrentValue, type Records } from '#scene/judge/goals/measure.ts';
+import type { PodRecord } from '#scene/record/records.ts';
 
 const texts = defineTexts('tutor', {
   notKept: '`{{field}}` in `{{object}}` has changed, but this step has to keep it.',

@@ -1,8 +1,8 @@
 // Warns about a copied manifest whose labels weren't changed. It can meet a step's goals, because
 // each controller only manages the pods that it owns.
-import { defineTexts } from '#actions/text.ts';
-import { sameData } from '#scene/history/diff.ts';
-import type { Records } from '#scene/goals/measure.ts';
+import { defineTexts } from '#text/text.ts';
+import { sameData } from '#scene/record/diff.ts';
+import type { Records } from '#scene/judge/goals/measure.ts';
 import type { Remark } from './remark.ts';
 
 const texts = defineTexts('tutor', {

@@ -1,7 +1,7 @@
 // Compares the learner's actions in a step with the step's solution, command by command.
 import type { Command } from '#actions/command.ts';
-import { sameData } from '#scene/history/diff.ts';
-import type { Records } from '#scene/goals/measure.ts';
+import { sameData } from '#scene/record/diff.ts';
+import type { Records } from '#scene/judge/goals/measure.ts';
 import type { LearnerCommand } from '#session/protocol.ts';
 import { commandOf } from '../actions.ts';
 import type { Lesson, LessonStep } from '../lesson.ts';

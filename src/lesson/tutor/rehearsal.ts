@@ -4,8 +4,8 @@
 // also performs commands and watches goals. The tutor's searches are generators (`Rehearsing`) that
 // yield the trials they need, and `Rehearser` sends those to the worker one at a time.
 import type { Command } from '#actions/command.ts';
-import type { Records } from '#scene/goals/measure.ts';
-import type { GoalMemory } from '#scene/goals/tracker.ts';
+import type { Records } from '#scene/judge/goals/measure.ts';
+import type { GoalMemory } from '#scene/judge/goals/tracker.ts';
 import type { Rehearsal, Rehearsed, Trial, TrialOutcome } from '#session/protocol.ts';
 import type { TimedRun } from '../actions.ts';
 import { graceMs, longestWaitMs } from '../help.ts';

@@ -1,6 +1,6 @@
 // The tutor's remarks, and the step information that it uses to produce them.
 import type { HomeFile } from '#actions/command.ts';
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { Inline, Lesson, LessonStep } from '../lesson.ts';
 
 /** A command or an edit that might fix a mistake. */

@@ -1,5 +1,6 @@
 // Words the repair of a slip in a manifest, for the tutor and for the editor.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { describeChange, describeInYaml } from '#actions/pasted/texts.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { YamlRepair } from '#session/protocol.ts';
 
 const texts = defineTexts('tutor', {
@@ -23,6 +24,8 @@ const texts = defineTexts('tutor', {
   lacksQuotes: '`{{word}}` on line {{line}} must be a string, so it needs quotes.',
   hasTab: 'Line {{line}} is indented with a tab, and YAML allows only spaces.',
   hasCurlyQuote: 'Line {{line}} has a curly quote, and YAML needs straight ones.',
+  unclosed: 'The quote on line {{line}} is never closed.',
+  hasEquals: 'Line {{line}} has `=` after `{{word}}`, and YAML needs a colon.',
   misspelled: '`{{word}}` on line {{line}} must be spelled `{{meant}}`.',
   write: 'Write `{{text}}`.',
   writeIndented: {
@@ -32,8 +35,20 @@ const texts = defineTexts('tutor', {
   },
 });
 
+/** The manifest after a repair. */
+export const withRepair = (manifest: string, repair: YamlRepair): string =>
+  repair.slip === 'pasted'
+    ? repair.text
+    : manifest
+        .split('\n')
+        .map((line, at) => (at === repair.line - 1 ? repair.corrected : line))
+        .join('\n');
+
 /** What is wrong with which line, and the exact change. */
 export function describeRepair(repair: YamlRepair): { sentence: Sentence; detail: Sentence } {
+  if (repair.slip === 'pasted')
+    return { sentence: describeInYaml(repair), detail: describeChange(repair) };
+
   const { line, word, meant = '', corrected, shift, under, list } = repair;
   const text = corrected.trim();
   const write = texts.write({ text });
@@ -65,6 +80,10 @@ export function describeRepair(repair: YamlRepair): { sentence: Sentence; detail
       return { sentence: texts.lacksQuotes({ word, line }), detail: write };
     case 'curly':
       return { sentence: texts.hasCurlyQuote({ line }), detail: write };
+    case 'unclosed':
+      return { sentence: texts.unclosed({ line }), detail: write };
+    case 'equals':
+      return { sentence: texts.hasEquals({ word, line }), detail: write };
     case 'spelling':
       return { sentence: texts.misspelled({ word, line, meant }), detail: write };
   }

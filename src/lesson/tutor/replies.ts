@@ -1,8 +1,8 @@
 // Chooses among the replies that a step's author wrote for its likely mistakes. It only reads the
 // present state and the last command's output, so a reply never waits for a rehearsal.
-import { compare, measure, type Records } from '#scene/goals/measure.ts';
-import { isPrintedBy } from '#scene/goals/tracker.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import { compare, measure, type Records } from '#scene/judge/goals/measure.ts';
+import { isPrintedBy } from '#scene/judge/goals/tracker.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { LearnerCommand } from '#session/protocol.ts';
 import type { StepState } from '../lesson-checker.ts';
 import type { Condition, FaultCondition, Reply } from '../lesson.ts';

@@ -1,11 +1,11 @@
 // Chooses the tutor's remark. The first rule that returns one wins. Every remark rests on the learner's
 // command, their cluster or the step's text. Differing from the solution is no mistake by itself.
 import type { Command } from '#actions/command.ts';
-import { defineTexts } from '#actions/text.ts';
-import { refOf } from '#scene/view/catalog.ts';
-import type { Problem } from '#scene/diagnosis/problem.ts';
-import type { NetChange } from '#scene/goals/changes.ts';
-import type { Records } from '#scene/goals/measure.ts';
+import { defineTexts } from '#text/text.ts';
+import { refOf } from '#scene/model/catalog.ts';
+import type { Problem } from '#scene/judge/diagnosis/problem.ts';
+import type { NetChange } from '#scene/judge/goals/changes.ts';
+import type { Records } from '#scene/judge/goals/measure.ts';
 import type { LearnerCommand } from '#session/protocol.ts';
 import type { LessonView } from '../lesson-checker.ts';
 import { actionsBetween, isReading } from '../on-call.ts';

@@ -123,7 +123,7 @@ it('names a stray space, half a command and an open gap, and takes none for the 
     'That command failed. Replace `--image= redis:7` with `--image=redis:7`.',
     part,
     part,
-    'The command contains `—`, which isn’t a plain hyphen or a straight quote. Replace `—image=redis:7` with `--image=redis:7`.',
+    'The command contains `—`, which isn’t a plain hyphen. Replace `—image=redis:7` with `--image=redis:7`.',
     '`...` is a blank. Replace it with the missing text.',
     'The `cache` Pod now has `image` set to `redis`. The step asks for `redis:7`.',
   ]);

@@ -1,9 +1,9 @@
 // The tutor for one step. After each command it gathers evidence for the rules in `rules.ts`. To
 // find out whether waiting, the solution or its own advice would help, it tries each on a copy of
 // the run (decision 18).
-import type { Problem } from '#scene/diagnosis/problem.ts';
-import type { NetChange } from '#scene/goals/changes.ts';
-import { isPrintedBy, type GoalMemory } from '#scene/goals/tracker.ts';
+import type { Problem } from '#scene/judge/diagnosis/problem.ts';
+import type { NetChange } from '#scene/judge/goals/changes.ts';
+import { isPrintedBy, type GoalMemory } from '#scene/judge/goals/tracker.ts';
 import type { LearnerCommand } from '#session/protocol.ts';
 import type { TimedRun } from '../actions.ts';
 import { graceMs, isUnassistedStep, longWaitMs, patienceMs } from '../help.ts';

@@ -1,6 +1,6 @@
 // Word-level analysis of shell lines: their commands, how two lines differ, and which word a typo
 // was meant to be.
-import { distance } from '#api/meta/distance.ts';
+import { distance } from '#lib/distance.ts';
 
 /** Resource types with their short names. */
 const resourceTypes =

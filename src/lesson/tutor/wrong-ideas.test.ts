@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { LearnerCommand } from '#session/protocol.ts';
 import { inEnglish } from '../testing/in-english.ts';
 import { typed } from '../testing/typed.ts';

@@ -1,7 +1,7 @@
 // Decides which stored objects go into the copy of a simulated cluster, and rewrites them so that a
 // new cluster accepts them.
 import type { Condition } from '#api/generated/meta-v1.ts';
-import type { StoredMeta } from '#scene/history/reducers/stored-object.ts';
+import type { StoredMeta } from '#scene/record/reducers/stored-object.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

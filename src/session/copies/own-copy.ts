@@ -2,10 +2,10 @@
 // (decision 13).
 import type { Run } from '#actions/run.ts';
 import type { PersistentVolume, Pod } from '#api/generated/core-v1.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import type { SavedFile } from '#kernel/world.ts';
-import { sameData } from '#scene/history/diff.ts';
-import { demoNamespace } from '#scene/view/subject.ts';
+import { sameData } from '#scene/record/diff.ts';
+import { demoNamespace } from '#scene/model/subject.ts';
 import { isWorthCopying, portable, type Copied } from './copied-object.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import type { ClusterCopy } from './load-copy.ts';

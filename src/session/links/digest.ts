@@ -2,7 +2,7 @@
 // and pods, and the terminals' text. It excludes details that a harmless code change may alter:
 // times, revisions, system objects, and the wording of stories.
 import { hashText } from '#kernel/hash.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { LiveRun } from '../run/live-run.ts';
 
 /**

@@ -1,10 +1,10 @@
 // Encodes the links that link.ts decodes. It's a separate file because the page encodes links
 // often, and link.ts imports every preset.
-import { deflateSync, strToU8 } from 'fflate';
-import { encodeBase64Bytes } from '#api/meta/base64.ts';
+import { strToU8 } from 'fflate';
 import type { LinkedRun } from './link.ts';
 import { maxLinkBytes, maxLinkCharacters } from '../run/opening.ts';
 import { release } from './release.ts';
+import { packJson } from '#lib/packed-json.ts';
 
 /** Like `encodeLink`, but returns undefined if the run is too large to fit in a usable link. */
 export function encodeLinkIfItFits(linked: LinkedRun): string | undefined {
@@ -19,9 +19,5 @@ export function encodeLinkIfItFits(linked: LinkedRun): string | undefined {
  * specifies one.
  */
 export function encodeLink(linked: LinkedRun): string {
-  const bytes = deflateSync(strToU8(JSON.stringify({ release, ...linked })), { level: 9 });
-  return encodeBase64Bytes(Array.from(bytes))
-    .replaceAll('+', '-')
-    .replaceAll('/', '_')
-    .replace(/=+$/, '');
+  return packJson({ release, ...linked });
 }

@@ -1,6 +1,6 @@
 // Describes the moment that a link shows, and finds it again, even in a later release (decision
 // 13).
-import type { StoryStep } from '#scene/story/story.ts';
+import type { StoryStep } from '#scene/tell/story/story.ts';
 import { computeDigest } from './digest.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import type { ToldStep, Landmark } from '../protocol.ts';

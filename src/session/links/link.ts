@@ -1,11 +1,9 @@
 // Decodes a run from a link: the user's settings, inputs and displayed moment, as base64url-encoded
 // deflated JSON. Link contents are untrusted and are validated before use.
-import { languages, type Language } from '#actions/languages.ts';
+import { languages, type Language } from '#text/languages.ts';
 import { maxLinkBytes, maxLinkCharacters, maxPageNodes } from '../run/opening.ts';
-import { inflateSync, strFromU8 } from 'fflate';
 import * as v from 'valibot';
-import { decodeBase64Bytes } from '#api/meta/base64.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { worker } from '#actions/fields.ts';
 import { createTopology, spareWorker, withMachine, withMachinesWhere } from '#cluster/presets.ts';
 import type { ClusterShape } from '#actions/run.ts';
@@ -13,6 +11,8 @@ import { presetNames, protocolVersion, type Run, proxyModes, runtimeNames } from
 import { asRecordedInput, inputSchema, readInput } from '../run/recorded-input.ts';
 import { releasePattern } from './release.ts';
 import type { Landmark } from '../protocol.ts';
+import { unpackJson } from '#lib/packed-json.ts';
+import { migrateLink } from './migrations.ts';
 
 /** The contents of a link: a run, and how to display it. */
 export interface LinkedRun {
@@ -111,8 +111,6 @@ export const landmarkSchema = v.strictObject({
 const linkSchema = v.strictObject({
   run: runSchema,
   momentMs: v.optional(v.pipe(v.number(), v.finite(), v.minValue(0))),
-  // Older links have the position of a camera, which the map no longer has.
-  camera: v.optional(v.unknown()),
   language: v.optional(v.picklist(languages)),
   view: v.optional(v.picklist(['apps', 'timeline'])),
   release: v.optional(v.pipe(v.string(), v.regex(releasePattern))),
@@ -151,16 +149,9 @@ export function decodeLink(text: string): {
       `this link is too long: ${link.length} characters, at most ${maxLinkCharacters}`,
     );
 
-  const bytes = decodeBase64Bytes(
-    link.replaceAll('-', '+').replaceAll('_', '/') + '='.repeat((4 - (link.length % 4)) % 4),
-  );
-  if (bytes === undefined)
-    return problem('damaged', 'this link is damaged: a part of it is missing');
-
   let value: unknown;
   try {
-    const room = new Uint8Array(maxLinkBytes);
-    value = JSON.parse(strFromU8(inflateSync(Uint8Array.from(bytes), { out: room }))) as unknown;
+    value = unpackJson(link, maxLinkBytes);
   } catch {
     return problem('damaged', 'this link is damaged: a part of it is missing or was changed');
   }
@@ -172,7 +163,7 @@ export function decodeLink(text: string): {
       `this link was made by a newer version (${version}); this page knows ${protocolVersion}`,
     );
 
-  const parsed = v.safeParse(linkSchema, value);
+  const parsed = v.safeParse(linkSchema, migrateLink(value));
   if (!parsed.success) {
     const part = v.getDotPath(parsed.issues[0]) ?? 'it';
     return problem('not-a-run', `this link holds no run: ${part}: ${parsed.issues[0].message}`, {

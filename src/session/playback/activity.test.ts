@@ -1,9 +1,9 @@
 // Tests that an entry has its own result when mistakes, corrections, faults and repairs overlap.
 import { expect, it } from 'vitest';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
-import { diagnose } from '#scene/diagnosis/diagnose.ts';
-import { parseAction } from '#scene/story/testing/play.ts';
-import { say } from '#scene/story/testing/words.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
+import { diagnose } from '#scene/judge/diagnosis/diagnose.ts';
+import { parseAction } from '#scene/tell/story/testing/play.ts';
+import { say } from '#scene/tell/story/testing/words.ts';
 import { Activity } from './activity.ts';
 import { LiveRun } from '../run/live-run.ts';
 import { openCluster } from '../run/open-cluster.ts';

@@ -1,19 +1,20 @@
 // What the user did and what came of it: one entry for each input. An entry follows its story until
 // that is over, and then keeps what was told. Its outcome and its badge are in outcomes.ts.
 import { isAutomatic } from '#actions/automatic-line.ts';
-import { sameData } from '#scene/history/diff.ts';
+import { sameData } from '#scene/record/diff.ts';
+import { refOf } from '#scene/model/catalog.ts';
 import type { EventId } from '#kernel/host.ts';
-import type { TracedEvent } from '#scene/history/describe-event.ts';
-import type { Moment } from '#scene/history/moments.ts';
-import { changesOf, effectsOf } from '#scene/story/effects/effect.ts';
+import type { TracedEvent } from '#scene/record/describe-event.ts';
+import type { Moment } from '#scene/record/moments.ts';
+import { changesOf, effectsOf } from '#scene/judge/effects/effect.ts';
 
-import { type Story, wasBlocked } from '#scene/story/story.ts';
+import { type Story, wasBlocked } from '#scene/tell/story/story.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { openingMs } from '../run/opening.ts';
 import type { Entry } from '../protocol.ts';
-import { findCosts, findOutages } from '#scene/timeline/costs.ts';
-import type { Interval } from '#scene/timeline/model.ts';
-import { chaptersOf } from '#scene/story/chapters.ts';
+import { findCosts, findOutages } from '#scene/draw/timeline/costs.ts';
+import type { Interval } from '#scene/judge/availability/timeline.ts';
+import { chaptersOf } from '#scene/tell/story/chapters.ts';
 
 /** Narrating is slow, so only the newest entries follow every frame. The others take turns. */
 const maxFollowed = 12;
@@ -226,6 +227,7 @@ export class Activity {
         step: index + 1,
         afterMs: Math.max(0, atMs - entry.atMs),
       })),
+      applied: this.appliedBy(entry.root),
       wasBlocked: wasBlocked(story),
       end: story.end && { ...story.end, summary: undefined },
       remedy: entry.isFault ? story.remedy : undefined,
@@ -241,6 +243,13 @@ export class Activity {
   private lineOf({ id }: Pick<Moment, 'id'>): string {
     const data = this.live.scene.effects.get(id)?.root.data as TracedEvent | undefined;
     return data?.type === 'shell.line' ? data.line : '';
+  }
+
+  private appliedBy(root: EventId): readonly string[] {
+    const effects = this.live.scene.effects.get(root)?.effects ?? [];
+    return [...effectsOf(effects, 'kubectl.loaded'), ...effectsOf(effects, 'helm.rendered')]
+      .flatMap(({ data }) => data.objects)
+      .map(({ kind, namespace, name }) => refOf(kind, namespace, name));
   }
 
   /** Only a button sends a file along with its command. */

@@ -1,7 +1,7 @@
 // Keeps a replay from drawing a countdown that has already been canceled, such as "SIGKILL in 30 s"
 // beside a pod that exits at once.
-import { applyDiff, toDiff, type Change } from '#scene/history/diff.ts';
-import type { SceneDiff, SceneRecord, WaitRecord } from '#scene/history/records.ts';
+import { applyDiff, toDiff, type Change } from '#scene/record/diff.ts';
+import type { SceneDiff, SceneRecord, WaitRecord } from '#scene/record/records.ts';
 import type { LiveRun } from '../run/live-run.ts';
 
 const isWait = (record: SceneRecord): record is WaitRecord => record.table === 'wait';

@@ -1,8 +1,8 @@
 // Picks the few messages and calls that the map draws as dots. The cluster sends hundreds a second.
 import type { EventId } from '#kernel/host.ts';
 import type { KernelEvent, MessageEvent, TraceEvent } from '#kernel/world.ts';
-import { callOf, type Call } from '#scene/causes/call.ts';
-import type { TraceStore } from '#scene/history/trace-store.ts';
+import { callOf, type Call } from '#scene/model/causes/call.ts';
+import type { TraceStore } from '#scene/record/trace-store.ts';
 import type { HttpFrame } from '#wire/http/http.ts';
 import { raftMessagesOf } from '#wire/etcd/raft-peer.ts';
 import type { Dot } from '../protocol.ts';

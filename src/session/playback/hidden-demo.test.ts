@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatText } from '#actions/formats.ts';
+import { formatText } from '#text/formats.ts';
 import { LocalSession } from '../local-session.ts';
 import { openCluster } from '../run/open-cluster.ts';
 import { shopRun } from '../run/opening.ts';

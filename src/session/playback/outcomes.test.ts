@@ -1,9 +1,9 @@
 // Tests what the open entry and the Close-up tab say, as failures unfold beside the demo shop.
 import { expect, it } from 'vitest';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
-import { forecastLoss } from '#scene/diagnosis/impact.ts';
-import { fillIn, parseAction } from '#scene/story/testing/play.ts';
-import { say } from '#scene/story/testing/words.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
+import { forecastLoss } from '#scene/judge/diagnosis/impact.ts';
+import { fillIn, parseAction } from '#scene/tell/story/testing/play.ts';
+import { say } from '#scene/tell/story/testing/words.ts';
 import { newRun, shopRun } from '../run/opening.ts';
 import { Activity } from './activity.ts';
 import { Outcomes } from './outcomes.ts';

@@ -1,19 +1,19 @@
 // Describes the moment that the map shows: the open entry's outcome, every entry's badge, and the latest
 // fault's close-up. They travel with the frame, so that they change together with the map.
 import type { EventId } from '#kernel/host.ts';
-import { sameData } from '#scene/history/diff.ts';
-import type { LoggedFault } from '#scene/history/fault-log.ts';
-import type { SceneDiff } from '#scene/history/records.ts';
-import type { Mechanism, MechanismCloseUps } from '#scene/outcomes/mechanism.ts';
+import { sameData } from '#scene/record/diff.ts';
+import type { LoggedFault } from '#scene/record/fault-log.ts';
+import type { SceneDiff } from '#scene/record/records.ts';
+import type { Mechanism, MechanismCloseUps } from '#scene/tell/outcomes/mechanism.ts';
 import outcomeCode from '#scene/outcome.deferred.ts';
 import type { Scene } from '#scene/scene.ts';
-import { changesOf, findCrash } from '#scene/story/effects/effect.ts';
-import { justBeforeMs } from '#scene/story/hops.ts';
-import { entryRootOf } from '#scene/timeline/costs.ts';
-import type { Snapshot } from '#scene/view/snapshot.ts';
+import { changesOf, findCrash } from '#scene/judge/effects/effect.ts';
+import { justBeforeMs } from '#scene/tell/story/hops.ts';
+import { entryRootOf } from '#scene/draw/timeline/costs.ts';
+import type { Snapshot } from '#scene/model/snapshot.ts';
 import type { Entry, Outcome } from '../protocol.ts';
-import type { Told } from '#scene/outcomes/badge.ts';
-import type { Result } from '#scene/story/story.ts';
+import type { Told } from '#scene/tell/outcomes/badge.ts';
+import type { Result } from '#scene/tell/story/story.ts';
 
 /** In virtual milliseconds. The clocks and the Lease count seconds, and an election's timers tenths. */
 const tickMs = { usual: 1000, election: 100 };

@@ -1,15 +1,15 @@
 // The one value that says which moment of a run is shown, and the one function that changes it.
 import type { EventId } from '#kernel/host.ts';
-import type { Story } from '#scene/story/story.ts';
+import type { Story } from '#scene/tell/story/story.ts';
 
 /** Times are virtual milliseconds. A kind without `atMs` shows the present. */
 export type Playhead =
   | { readonly kind: 'live' }
   /** Slow motion holds the map back. The terminal and the clock stay in the present. */
   | { readonly kind: 'trailing'; readonly atMs: number }
-  /** The user has scrubbed back. A command forks the run here. */
+  /** The user has scrubbed back. Play moves on from there, and a command returns to the present. */
   | { readonly kind: 'past'; readonly atMs: number }
-  /** The user has clicked a moment of the timeline. As in a story, a command applies to the present. */
+  /** The user has clicked a moment of the timeline. Play and a command return to the present. */
   | { readonly kind: 'review'; readonly atMs: number }
   /** `step` counts from 1, and 0 is the moment before the first step. */
   | { readonly kind: 'step'; readonly root: EventId; readonly step: number; readonly atMs: number }

@@ -1,5 +1,5 @@
 // Tells the page about the story that the playhead is in, whenever that changes.
-import type { Story } from '#scene/story/story.ts';
+import type { Story } from '#scene/tell/story/story.ts';
 import { isInStory, type Playhead, type Timeline } from './playhead.ts';
 import type { ShownStory } from '../protocol.ts';
 

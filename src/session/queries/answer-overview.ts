@@ -1,7 +1,7 @@
 // Gives the overviews of Details what they read: the scene, and the memory of running processes.
 import { readClientIdentity } from '#cluster/client-identity.ts';
-import type { Overview, SelectedCall, Sources } from '#scene/overview/model.ts';
-import { overviewOf } from '#scene/overview/overview.ts';
+import type { Overview, SelectedCall, Sources } from '#scene/draw/overview/model.ts';
+import { overviewOf } from '#scene/draw/overview/overview.ts';
 import { isUsers, type LiveRun } from '../run/live-run.ts';
 
 /** `atMs` is the displayed moment, or Infinity at the end of the run. */

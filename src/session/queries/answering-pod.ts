@@ -1,8 +1,8 @@
 // Finds the pod that answered a command's HTTP request, for the Browser.
 import type { EventId } from '#kernel/host.ts';
 import type { Scene } from '#scene/scene.ts';
-import { effectsOf } from '#scene/story/effects/effect.ts';
-import { isOwn } from '#scene/view/application.ts';
+import { effectsOf } from '#scene/judge/effects/effect.ts';
+import { isOwn } from '#scene/model/application.ts';
 
 /** The first of the user's pods that the request reached. An ingress controller counts only if none did. */
 export function findAnsweringPod(scene: Scene, root: EventId): string | undefined {

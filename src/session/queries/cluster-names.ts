@@ -3,7 +3,7 @@
 import type { CustomResourceDefinition } from '#api/generated/apiextensions-v1.ts';
 import { kinds } from '#api/registry.ts';
 import type { ClusterNames, ResourceNames } from '#cluster/completer.ts';
-import type { KeyStore } from '#scene/history/key-store.ts';
+import type { KeyStore } from '#scene/record/key-store.ts';
 
 interface Resource extends ResourceNames {
   readonly prefix: string;

@@ -1,6 +1,6 @@
 // The code for queries that the page doesn't send on initial load.
 import { completeOn } from '#cluster/completion.ts';
-import { traceRequests } from '#scene/story/traced-requests.ts';
+import { traceRequests } from '#scene/tell/story/traced-requests.ts';
 import { answerOverview } from './answer-overview.ts';
 import { clusterNames, installedDefinitions } from './cluster-names.ts';
 import { packetPath } from './packet-path.ts';

@@ -2,7 +2,7 @@
 import { isAutomatic } from '#actions/automatic-line.ts';
 import type { EventId, TrafficClass } from '#kernel/host.ts';
 import type { MessageEvent } from '#kernel/world.ts';
-import { containerOfProcess } from '#scene/history/well-known.ts';
+import { containerOfProcess } from '#scene/record/well-known.ts';
 import deferred from './queries.deferred.ts';
 import { findInnerShell } from '#cluster/inner-shell.ts';
 import { lostWrites } from '#cluster/lost-writes.ts';
@@ -13,25 +13,25 @@ import { findAnsweringPod } from './answering-pod.ts';
 import {
   findSkippedSteps,
   findStandInImages,
-} from '#scene/diagnosis/rules/configuration/not-judged.ts';
-import { findAdditions } from '#scene/diagnosis/additions.ts';
-import { findProblems } from '#scene/diagnosis/find-problems.ts';
-import { parseKey, type Stored } from '#scene/history/reducers/stored-object.ts';
-import type { KeyEntry } from '#scene/history/key-store.ts';
+} from '#scene/judge/diagnosis/rules/configuration/not-judged.ts';
+import { findAdditions } from '#scene/judge/diagnosis/additions.ts';
+import { findProblems } from '#scene/judge/diagnosis/find-problems.ts';
+import { parseKey, type Stored } from '#scene/record/reducers/stored-object.ts';
+import type { KeyEntry } from '#scene/record/key-store.ts';
 import { findKeyMoment } from '#scene/key-moment.ts';
-import { effectsOf } from '#scene/story/effects/effect.ts';
-import { isBuiltIn, type Ranking } from '#scene/view/subject.ts';
+import { effectsOf } from '#scene/judge/effects/effect.ts';
+import { isBuiltIn, type Ranking } from '#scene/model/subject.ts';
 import type { Answer, Answers, InputOutcome, LogLine } from '../answers.ts';
 import { findIdleTail } from '../run/idle-tail.ts';
 import { makeLandmark } from '../links/landmark.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { copyOwnCluster } from '../copies/own-copy.ts';
-import type { InFlightMessage, LostWrites, Query } from '../protocol.ts';
+import type { ObjectAddress, InFlightMessage, LostWrites, Query } from '../protocol.ts';
 import { shellName } from '../run/terminals.ts';
 import timelineCode from '#scene/timeline.deferred.ts';
 import { openingMs } from '../run/opening.ts';
 import { Outcomes } from '../playback/outcomes.ts';
-import { chaptersOf } from '#scene/story/chapters.ts';
+import { chaptersOf } from '#scene/tell/story/chapters.ts';
 
 /** A query that is answered immediately. */
 export type Question = Exclude<Query, { readonly query: 'trial' | 'try-repair' }>;
@@ -41,6 +41,7 @@ type Answerers = {
 
 const answerers: Answerers = {
   object: findObject,
+  'key-of': findKey,
   why: (live, { of }) => [...live.scene.why(of)].reverse(),
   logs: (live, { machine, process, tail }) => readLogs(live, machine, process, tail),
   view: (live, { machine, process, view }) => plain(live.world.view(machine, process, view)),
@@ -181,11 +182,7 @@ function inFlight(live: LiveRun, family: TrafficClass): readonly InFlightMessage
   }));
 }
 
-function findObject(
-  live: LiveRun,
-  query: Query & { readonly query: 'object' },
-  atMs: number,
-): Answers['object'] {
+function findKey(live: LiveRun, query: ObjectAddress, atMs: number): string | undefined {
   const { keys } = live.scene;
   const slash = query.apiVersion.indexOf('/');
   const group = slash < 0 ? '' : query.apiVersion.slice(0, slash);
@@ -205,18 +202,23 @@ function findObject(
       parts.namespace !== query.namespace
     )
       continue;
-    if (parts.group !== group && query.apiVersion !== '' && parts.group !== '') continue;
-
-    const versions = keys.versions(key);
-    let revision = 0;
-    for (const version of versions) if (version.atMs <= atMs) revision = version.revision;
-    return plain({
-      ...value,
-      metadata: { ...value.metadata, resourceVersion: String(revision) },
-    }) as Answers['object'];
+    if (parts.group === group || query.apiVersion === '' || parts.group === '') return key;
   }
 
   return undefined;
+}
+
+function findObject(live: LiveRun, query: ObjectAddress, atMs: number): Answers['object'] {
+  const { keys } = live.scene;
+  const key = findKey(live, query, atMs);
+  if (key === undefined) return undefined;
+
+  const value = keys.at(key, atMs) as Stored;
+  const { revision = 0 } = keys.versions(key).findLast((version) => version.atMs <= atMs) ?? {};
+  return plain({
+    ...value,
+    metadata: { ...value.metadata, resourceVersion: String(revision) },
+  }) as Answers['object'];
 }
 
 function listObjects(
@@ -282,6 +284,7 @@ function listKeys(
 ): Answers['etcd-keys'] {
   const { keys } = live.scene;
   const found: KeyEntry[] = [];
+  const folders: Record<string, number> = {};
   let more = false;
   const entries = keys.list(query.prefix, {
     atMs,
@@ -289,15 +292,14 @@ function listKeys(
   });
 
   for (const entry of query.isOwn ? ownKeys(entries, live.scene.snapshot(atMs).ranking) : entries) {
-    if (found.length >= query.limit) {
-      more = true;
-      break;
-    }
-
-    found.push({ ...entry, value: plain(entry.value) });
+    const slash = query.hasFolders ? entry.key.indexOf('/', query.prefix.length) : -1;
+    const folder = entry.key.slice(0, slash + 1);
+    if (folder !== '') folders[folder] = (folders[folder] ?? 0) + 1;
+    else if (found.length < query.limit) found.push({ ...entry, value: plain(entry.value) });
+    else more = true;
   }
 
-  return { revision: keys.revision, keys: found, more };
+  return { revision: keys.revision, keys: found, more, ...(query.hasFolders && { folders }) };
 }
 
 function readMessage(live: LiveRun, id: number): Answers['message'] {

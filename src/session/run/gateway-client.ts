@@ -1,9 +1,9 @@
 // Passes external requests to the `gateway` process on the client machine, which is started on the
 // first request. The run records the requests. Responses go to `onAnswer`, and are discarded during
 // a replay.
-import { decodeBase64Bytes } from '#api/meta/base64.ts';
-import { hasDuplicateFields } from '#api/meta/json-duplicates.ts';
-import { parseJson } from '#api/meta/parse-json.ts';
+import { decodeBase64Bytes } from '#lib/base64.ts';
+import { hasDuplicateFields } from '#lang/json/json-duplicates.ts';
+import { parseJson } from '#lang/json/parse-json.ts';
 import type { Mailbox, ProcessHandle } from '#kernel/host.ts';
 import type { World } from '#kernel/world.ts';
 import { type HttpFrame, type HttpRequest, UnreadableBody } from '#wire/http/http.ts';

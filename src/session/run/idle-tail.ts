@@ -5,13 +5,13 @@
 // Invariants: the tail has no input, and never begins before a moment that the user chose to see
 // (`chosenMs`). There is no tail while anything is in progress, because turning the clock back
 // would lose that progress. The digest lets the replay check that it has reached the same state.
-import type { SceneRecord } from '#scene/history/records.ts';
-import { Infrastructure } from '#scene/view/infrastructure.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
+import { Infrastructure } from '#scene/model/infrastructure.ts';
 import type { IdleTail } from '../answers.ts';
 import { computeDigest } from '../links/digest.ts';
 import type { LiveRun } from './live-run.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
-import { catalogAt } from '#scene/view/catalog.ts';
+import { catalogAt } from '#scene/model/catalog.ts';
 import type { Job } from '#api/generated/batch-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 

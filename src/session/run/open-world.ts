@@ -1,9 +1,9 @@
 // Creates the world for a Run and describes its machines for the scene's layout.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { CreateCluster } from '#cluster/assemble-cluster.ts';
 import { nodesOf } from '#cluster/topology.ts';
 import type { World } from '#kernel/world.ts';
-import type { MachineRecord } from '#scene/history/records.ts';
+import type { MachineRecord } from '#scene/record/records.ts';
 import type { GatewayInbox } from '#wire/external.ts';
 import type { WebhookLine } from '#wire/webhook-line.ts';
 import type { Run } from '#actions/run.ts';

@@ -3,8 +3,8 @@
 // the user reads.
 import { defaultEpochMs, protocolVersion, type PresetName, type Run } from '#actions/run.ts';
 import type { Apps } from '#scene/answer-apps.ts';
-import type { Moment } from '#scene/history/moments.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { Moment } from '#scene/record/moments.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { Dot } from '../protocol.ts';
 import { snapshotNameOf } from './snapshot-names.ts';
 

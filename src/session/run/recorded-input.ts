@@ -77,6 +77,8 @@ const commandSchema = v.variant('do', [
     do: v.literal('save'),
     machine: name,
     files: v.pipe(v.array(fileSchema), v.maxLength(10_000)),
+    isUpload: v.exactOptional(v.literal(true)),
+    removes: v.exactOptional(v.pipe(v.array(fileSchema.entries.name), v.maxLength(10_000))),
   }),
   ...actionSchemas,
   v.strictObject({ do: v.literal('request'), id: requestId, request: headSchema }),

@@ -199,6 +199,8 @@ export class RecordedRun {
       case 'edit':
         return terminals.edit(command);
       case 'save':
+        for (const name of command.removes ?? [])
+          world.machine(command.machine).removeFile(`${home}/${name}`);
         return this.save(command.machine, command.files);
       case 'request':
       case 'request-data':

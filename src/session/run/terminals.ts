@@ -2,7 +2,7 @@
 // started on the first line and restarted after a crash. Input is sent the way a real terminal
 // sends it: lines, ^D to end input, ^C to interrupt, and ^\ to quit the running command.
 import type { Command, TerminalPlace } from '#actions/command.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Mailbox, ProcessHandle } from '#kernel/host.ts';
 import type { TraceEvent, World } from '#kernel/world.ts';
 import type { ShellEvent } from '#programs/tools/shell/events.ts';

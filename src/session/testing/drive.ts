@@ -1,12 +1,12 @@
 // Drives a session in a test. The test controls real time, and the session's messages are recorded
 // and applied as a page would apply them.
 import { hashText } from '#kernel/hash.ts';
-import { applyDiff } from '#scene/history/diff.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import { applyDiff } from '#scene/record/diff.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { OpenWorld } from '../run/open-world.ts';
 import type { Command } from '#actions/command.ts';
 import type { Control, Dot, Frame, Query, TerminalOutput } from '../protocol.ts';
-import type { Moment } from '#scene/history/moments.ts';
+import type { Moment } from '#scene/record/moments.ts';
 import type { Run } from '#actions/run.ts';
 import type { CommandReply, SessionEvent } from '../connection.ts';
 import { LocalSession } from '../local-session.ts';

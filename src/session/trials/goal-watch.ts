@@ -12,7 +12,12 @@ import type { Command } from '#actions/command.ts';
 import { home } from '#actions/home.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { ShellEvent } from '#programs/tools/shell/events.ts';
-import { GoalTracker, startMemory, type GoalMemory, type GoalView } from '#scene/goals/tracker.ts';
+import {
+  GoalTracker,
+  startMemory,
+  type GoalMemory,
+  type GoalView,
+} from '#scene/judge/goals/tracker.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import type { LearnerCommand, Watch, Watched } from '../protocol.ts';
 import { shellName } from '../run/terminals.ts';

@@ -3,9 +3,9 @@
 import { applyAction } from '#actions/actions.ts';
 import { home } from '#actions/home.ts';
 import type { Machine, SavedFile } from '#kernel/world.ts';
-import type { Stored } from '#scene/history/reducers/stored-object.ts';
-import { findProblems } from '#scene/diagnosis/find-problems.ts';
-import { changesSince } from '#scene/goals/changes.ts';
+import type { Stored } from '#scene/record/reducers/stored-object.ts';
+import { findProblems } from '#scene/judge/diagnosis/find-problems.ts';
+import { changesSince } from '#scene/judge/goals/changes.ts';
 import { GoalWatch } from './goal-watch.ts';
 import { LiveRun } from '../run/live-run.ts';
 import type { OpenWorld } from '../run/open-world.ts';

@@ -1,11 +1,11 @@
 // Tries a problem's usual repair on a replay of the run, and reruns the diagnosis to see whether it
 // helped. The user's own cluster isn't affected.
 import type { ApiObject } from '#api/meta/object.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
-import type { Catalog } from '#scene/view/catalog.ts';
-import { diagnose, type Diagnosis } from '#scene/diagnosis/diagnose.ts';
-import type { Edit, Problem } from '#scene/diagnosis/problem.ts';
-import { withValue } from '#scene/view/relations.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
+import type { Catalog } from '#scene/model/catalog.ts';
+import { diagnose, type Diagnosis } from '#scene/judge/diagnosis/diagnose.ts';
+import type { Edit, Problem } from '#scene/judge/diagnosis/problem.ts';
+import { withValue } from '#scene/model/relations.ts';
 import type { OpenWorld } from '../run/open-world.ts';
 import type { RepairOutcome, RepairTrial } from '../protocol.ts';
 import { Copy, runScript, type Work } from './trial.ts';

@@ -1,5 +1,6 @@
 // Examples of slips and their repairs. `lesson/slips.test.ts` tries them in every lesson's manifests.
 import { expect, it } from 'vitest';
+import { withRepair } from '#lesson/tutor/repairs.ts';
 import { checkAndRepair, findRepair } from './repair.ts';
 
 const pod = `apiVersion: v1
@@ -21,6 +22,9 @@ it.each([
   ['COLOR: green', 'COLOR:green', 'space', 16],
   ['"3"', '3', 'quote', 9],
   ['"3"', '"3”', 'curly', 9],
+  ['"3"', '"3', 'unclosed', 9],
+  ['image: httpd', 'image = httpd', 'equals', 8],
+  ['COLOR: green', 'COLOR=green', 'equals', 16],
   ['kind: Pod', 'kind: pod', 'spelling', 2],
   ['containers', 'container', 'spelling', 6],
   ['containers:', 'containers', 'colon', 6],
@@ -50,10 +54,7 @@ it.each([
   let text = slipped;
   for (let repair = findRepair(text); repair !== undefined; repair = findRepair(text)) {
     lines.push(repair.line);
-    text = text
-      .split('\n')
-      .with(repair.line - 1, repair.corrected)
-      .join('\n');
+    text = withRepair(text, repair);
   }
 
   expect([lines, checkAndRepair(text).problems]).toEqual([expected, []]);
@@ -76,4 +77,16 @@ it('searches only the document with the error, and keeps the problems of the oth
     { repair: { line: 704 } },
     { message: 'apiVersion is missing' },
   ]);
+});
+
+it('reports what pasting has done instead of the errors that follow from it', () => {
+  expect(checkAndRepair(pod + settings).problems).toMatchObject([
+    { severity: 'error', line: 10, repair: { cause: 'no-separator', isEnough: true } },
+  ]);
+});
+
+it('warns of curly quotes that are valid, after the errors that have another cause', () => {
+  const text = settings.replace('green', '“1”').replace('name', 'nme');
+  expect(checkAndRepair(text).problems.at(-1)).toMatchObject({ severity: 'warning', line: 6 });
+  expect(checkAndRepair(text).problems[0]).toMatchObject({ kind: 'unknown-field-near' });
 });

@@ -1,11 +1,13 @@
 // Finds the repair for a manifest's first error by trying it. Each edit of `slips.ts` near the error
 // is checked, and one is offered only if it removes the error, keeps all that the learner wrote, and
 // no edit with a different result does so too.
-import { parseYamlNodes, toValue, type YamlNode } from '#api/yaml/parse-yaml.ts';
+import { cleanYaml } from '#actions/pasted/yaml.ts';
+import { parseYamlNodes, toValue, type YamlNode } from '#lang/yaml/parse-yaml.ts';
 import type { YamlRepair } from '../protocol.ts';
 import {
   enclosing,
   hasContent,
+  hasOddQuote,
   indentOf,
   isItem,
   keyColumnOf,
@@ -82,7 +84,9 @@ function editsFor({ lines, problems, error, installed }: Broken): readonly Place
   // An unknown kind is only a warning, and its `apiVersion` may be the slip.
   const beside = isError(error) ? [] : linesNear(lines, error);
   // An unclosed quote is noticed only at the next one, and a broken anchor where it's used.
-  const far = [...lines.keys()].filter((at) => /[“”‘’]|&\w/.test(lines[at] ?? ''));
+  const far = [...lines.keys()].filter(
+    (at) => hasOddQuote(lines[at] ?? '') || /&\w/.test(lines[at] ?? ''),
+  );
 
   return [
     ...inLines([error.line - 1], (line) => quoteEdits(line, error)),
@@ -146,13 +150,16 @@ function leavesOthers({ edit, problems }: Attempt, broken: Broken): boolean {
   return problems.every((each) => !isSame(each, broken.error) && isOther(each));
 }
 
-/** A beginner who leaves out one space, or uses one tab, often does so in every line. */
-function attemptHabit({ lines: before, installed }: Broken): readonly Attempt[] {
+/** A beginner who leaves out one space, or uses one tab or `=`, often does so in every line. */
+function attemptHabit(
+  { lines: before, installed }: Broken,
+  habit: 'space' | 'equals',
+): readonly Attempt[] {
   const edits = before.flatMap((line, at): PlacedEdit[] => {
     const corrected = line.replace(/^\s+/, (indent) => indent.replaceAll('\t', '  '));
     if (corrected !== line) return [{ slip: 'tab', word: keyOf(line), corrected, at }];
 
-    const space = punctuationEdits(line).find(({ slip }) => slip === 'space');
+    const space = punctuationEdits(line).find(({ slip }) => slip === habit);
     return space === undefined || /[{[]/.test(line) ? [] : [{ ...space, at }];
   });
 
@@ -192,7 +199,11 @@ function chooseAttempt(broken: Broken): Attempt | undefined {
   const attempts = edits.map((edit) => attempt(edit, broken.lines, broken.installed));
   let results = resultsOf(attempts.filter((each) => isClean(each, broken)));
   if (results.length === 0)
-    results = resultsOf(attemptHabit(broken).filter((each) => isClean(each, broken)));
+    results = resultsOf(
+      [...attemptHabit(broken, 'space'), ...attemptHabit(broken, 'equals')].filter((each) =>
+        isClean(each, broken),
+      ),
+    );
   if (results.length === 0)
     results = resultsOf(attempts.filter((each) => leavesOthers(each, broken)));
   if (new Set(results.map(({ value }) => value)).size !== 1) return undefined;
@@ -227,16 +238,16 @@ function indexOf({ message, line }: YamlProblem, file: readonly string[]): numbe
 }
 
 /**
- * Like `checkYaml`. If one edit repairs the first error, that error has it as its `repair`, and the
- * other problems that it solves are left out.
+ * If one edit repairs the first error, that error has it as its `repair`, and the other problems
+ * that it solves are left out.
  */
-export function checkAndRepair(
+function repairSlip(
   text: string,
-  installed: Installed = [],
-): { readonly problems: readonly YamlProblem[] } {
-  const { problems: all } = checkYaml(text, installed);
+  all: readonly YamlProblem[],
+  installed: Installed,
+): readonly YamlProblem[] {
   const first = firstOf(all);
-  if (first === undefined) return { problems: all };
+  if (first === undefined) return all;
 
   // Only the document with the error is searched. An unclosed quote is noticed at the next `---`.
   const file = text.split(/\r?\n/);
@@ -246,12 +257,12 @@ export function checkAndRepair(
   const end = file.findIndex((line, at) => at >= start && isDivider(line));
   const lines = file.slice(start, end < 0 ? undefined : end);
   const document = lines.join('\n');
-  if (lines.length > maxLines || document.length > maxLength) return { problems: all };
+  if (lines.length > maxLines || document.length > maxLength) return all;
 
   const { problems } = checkYaml(document, installed);
   const error = firstOf(problems);
   const chosen = error && chooseAttempt({ lines, problems, error, installed });
-  if (chosen === undefined) return { problems: all };
+  if (chosen === undefined) return all;
 
   const isSolved = (problem: YamlProblem) =>
     problem.line > start &&
@@ -262,7 +273,36 @@ export function checkAndRepair(
     !others.some(isError) && !attempt(chosen.edit, lines, installed).problems.some(isError);
 
   const repair = { ...describe(chosen, lines, start), isEnough };
-  return { problems: [{ ...first, repair }, ...others] };
+  return [{ ...first, repair }, ...others];
+}
+
+/** Like `checkYaml`, with a repair where one is known. What pasting has done replaces the errors that it causes. */
+export function checkAndRepair(
+  text: string,
+  installed: Installed = [],
+): { readonly problems: readonly YamlProblem[] } {
+  const { problems: all } = checkYaml(text, installed);
+  const cleaned = cleanYaml(text);
+  if (cleaned === undefined) return { problems: repairSlip(text, all, installed) };
+
+  const left = checkYaml(cleaned.text, installed).problems.filter(isError);
+  const errors = all.filter(isError);
+  const isCause =
+    left.length < errors.length ||
+    errors.some((error) => !left.some((each) => isSame(each, error)));
+  const pasted = cleaned.findings.map((finding): YamlProblem => ({
+    line: finding.line,
+    column: 1,
+    endLine: finding.line,
+    endColumn: 2,
+    severity: isCause ? 'error' : 'warning',
+    kind: 'pasted',
+    message: errors[0]?.message ?? finding.cause,
+    params: {},
+    repair: { ...finding, slip: 'pasted', text: cleaned.text, isEnough: left.length === 0 },
+  }));
+
+  return { problems: isCause ? pasted : [...repairSlip(text, all, installed), ...pasted] };
 }
 
 /** The edit that repairs a manifest's first error. Undefined if there is none, or more than one. */

@@ -1,12 +1,13 @@
 // The small edits that undo a beginner's slips in one line of YAML. They're only guesses:
 // `repair.ts` tries them.
+import { quotes, withStraightQuotes } from '#actions/pasted/characters.ts';
 import type { CustomResourceDefinition } from '#api/generated/apiextensions-v1.ts';
 import { groupVersion, kinds } from '#api/registry.ts';
-import type { YamlRepair } from '../protocol.ts';
+import type { LineRepair } from '../protocol.ts';
 import type { YamlProblem } from './yaml-check.ts';
 
 /** A line as it might have been meant. `word` is what the slip is about, as the learner wrote it. */
-export type Edit = Pick<YamlRepair, 'slip' | 'word' | 'corrected' | 'meant'>;
+export type Edit = Pick<LineRepair, 'slip' | 'word' | 'corrected' | 'meant'>;
 
 export type Installed = readonly CustomResourceDefinition[];
 
@@ -93,14 +94,48 @@ const spaceEdits = (line: string): readonly Edit[] => [
 ];
 
 const colonEdits = (line: string): readonly Edit[] =>
-  insertions(line, /(?:^\s*(?:- +)?|[{,] *)(\w[\w./-]*)(?=\s|$)/g, 'colon', ':');
+  insertions(line, /(?:^\s*(?:- +)?|[{,] *)(\w[\w./-]*)(?=\s|$)(?!\s*=)/g, 'colon', ':');
+
+const curlyQuote = new RegExp(`[${quotes}]`);
 
 function curlyEdits(line: string): readonly Edit[] {
-  const [word] = /[“”‘’]/.exec(line) ?? [];
-  if (word === undefined) return [];
+  const [word] = curlyQuote.exec(line) ?? [];
+  return word === undefined ? [] : [{ slip: 'curly', word, corrected: withStraightQuotes(line) }];
+}
 
-  const corrected = line.replaceAll(/[“”]/g, '"').replaceAll(/[‘’]/g, "'");
-  return [{ slip: 'curly', word, corrected }];
+/** The kind of quote that starts a value, and that the line has an odd number of. */
+const openQuoteIn = (line: string): string | undefined =>
+  ['"', "'"].find(
+    (quote) =>
+      new RegExp(`[:,[{-] *${quote}`).test(line) &&
+      line.replaceAll(/\\./g, '').split(quote).length % 2 === 0,
+  );
+
+export const hasOddQuote = (line: string): boolean =>
+  curlyQuote.test(line) || openQuoteIn(line) !== undefined;
+
+/** Closes a quote before the next quoted item or field, or else at the end of the value. */
+function unclosedEdits(line: string): readonly Edit[] {
+  const word = openQuoteIn(line);
+  if (word === undefined || curlyQuote.test(line)) return [];
+
+  const isFlow = /^\s*(- +)?([^\s"']+: +)?[[{]/.test(line);
+  const ends = isFlow
+    ? /(?<![\s"'])(?=, *(["']|\w+: )| *[\]}][\]} ]*(#.*)?$)/g
+    : /(?<=\S)(?=\s+# .*|\s*$)/;
+  const gaps = isFlow ? [...line.matchAll(ends)].map(({ index }) => index) : [line.search(ends)];
+
+  return gaps
+    .slice(0, maxGaps)
+    .map((gap) => ({ slip: 'unclosed', word, corrected: splice(line, gap, gap, word) }));
+}
+
+function equalsEdits(line: string): readonly Edit[] {
+  const [all, start = '', word = ''] = /^(\s*(?:- +)?)([\w./-]+) *= */.exec(line) ?? [];
+  if (all === undefined) return [];
+
+  const corrected = `${start}${word}: ${line.slice(all.length)}`.trimEnd();
+  return [{ slip: 'equals', word, corrected }];
 }
 
 /** Edits of a line's punctuation. Few lines have any. */
@@ -108,6 +143,8 @@ export const punctuationEdits = (line: string): readonly Edit[] => [
   ...spaceEdits(line),
   ...colonEdits(line),
   ...curlyEdits(line),
+  ...unclosedEdits(line),
+  ...equalsEdits(line),
 ];
 
 /** Quotes the number or boolean that the problem is about. */

@@ -2,7 +2,7 @@
 // names and places that are valid.
 import type { Definition, Shape } from '#api/meta/definition.ts';
 import { findDefinition, findKindDefinition } from '#api/meta/structure.ts';
-import { parseYamlNodes, toValue } from '#api/yaml/parse-yaml.ts';
+import { parseYamlNodes, toValue } from '#lang/yaml/parse-yaml.ts';
 import type { UnknownField } from '../protocol.ts';
 import { checkYaml } from './yaml-check.ts';
 

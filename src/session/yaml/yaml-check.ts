@@ -1,11 +1,11 @@
 // Validates YAML against the API's structure for the editor. A problem's `kind` and `params` let the
 // page translate it.
 import type { CustomResourceDefinition } from '#api/generated/apiextensions-v1.ts';
-import { distance } from '#api/meta/distance.ts';
+import { distance } from '#lib/distance.ts';
 import { definitionOf, findDefinition, findKindDefinition } from '#api/meta/structure.ts';
 import { enumOf } from '#api/meta/structure-facts.ts';
 import { kinds } from '#api/registry.ts';
-import { parseYamlNodes, toValue, YamlError, type YamlNode } from '#api/yaml/parse-yaml.ts';
+import { parseYamlNodes, toValue, YamlError, type YamlNode } from '#lang/yaml/parse-yaml.ts';
 import type { Definition, Shape } from '#api/meta/definition.ts';
 import type { YamlRepair } from '../protocol.ts';
 
@@ -20,6 +20,7 @@ export interface YamlProblem {
   readonly kind:
     | 'syntax'
     | 'tab'
+    | 'pasted'
     | 'not-an-object'
     | 'unknown-kind'
     | 'missing-field'
@@ -195,6 +196,9 @@ class Checker {
       }
     }
 
+    // A merge may bring any field.
+    if (node.entries.some(({ key }) => textOf(key) === '<<')) return;
+
     // An empty struct is accepted. Required fields are checked only once it has an entry.
     for (const field of definition.fields.values()) {
       if (!field.required || seen.has(field.name) || node.entries.length === 0) continue;
@@ -313,7 +317,10 @@ export function checkYaml(
 ): { readonly problems: readonly YamlProblem[] } {
   const checker = new Checker(installed);
   try {
-    for (const node of parseYamlNodes(text)) checker.document(node);
+    const nodes = parseYamlNodes(text);
+    // A wrong tag or merge shows only in the values.
+    nodes.forEach((node) => toValue(node));
+    for (const node of nodes) checker.document(node);
   } catch (error) {
     if (!(error instanceof YamlError)) throw error;
 

@@ -1,10 +1,10 @@
 // Suggests the field names and values that are valid at a position in a manifest, for the editor.
-import type { Sentence } from '#actions/text.ts';
-import { ascending } from '#api/meta/order.ts';
+import type { Sentence } from '#text/text.ts';
+import { ascending } from '#lib/order.ts';
 import { enumOf } from '#api/meta/structure-facts.ts';
 import { findDefinition, findKindDefinition } from '#api/meta/structure.ts';
 import type { Definition, Field, Shape } from '#api/meta/definition.ts';
-import { fieldDescription } from '#scene/story/reference/fields.ts';
+import { fieldDescription } from '#scene/tell/story/reference/fields.ts';
 
 export interface Offer {
   readonly label: string;

@@ -1,6 +1,6 @@
 // Tests what the editor says about a field.
 import { expect, it } from 'vitest';
-import { formatText } from '#actions/formats.ts';
+import { formatText } from '#text/formats.ts';
 import { explainYaml } from './yaml-help.ts';
 
 const explain = (line: string, word: string) =>

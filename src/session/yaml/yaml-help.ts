@@ -1,11 +1,12 @@
 // Explains the field at a position in a manifest, for the editor: its type, purpose and default.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { enumOf } from '#api/meta/structure-facts.ts';
 import { findKind } from '#api/registry.ts';
-import type { YamlNode } from '#api/yaml/parse-yaml.ts';
-import { objectAt, objectsIn } from '#scene/apps/manifest-lines.ts';
-import { valueAt, withValue, type Field } from '#scene/view/relations.ts';
+import type { YamlNode } from '#lang/yaml/parse-yaml.ts';
+import { objectAt, objectsIn } from '#scene/draw/apps/manifest-lines.ts';
+import { withValue, type Field } from '#scene/model/relations.ts';
 import { descriptionOf, locate, typeOf } from './yaml-completion.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('field-help', {
   required: 'Required.',
