@@ -85,6 +85,8 @@ export async function list(
 }
 
 const watchSeconds = 60;
+/** Over HTTP, the page goes live only a little more slowly. */
+const openingTimeoutMs = 3000;
 
 /**
  * Watches over a WebSocket, because a browser opens only six HTTP connections to a host. `take`
@@ -96,6 +98,7 @@ export function watchBySocket(
   query: Query,
   onOpen: () => void,
   take: (event: string) => void,
+  isTrial: boolean,
 ): Promise<boolean> {
   const search = new URLSearchParams({ ...query, timeoutSeconds: String(watchSeconds) });
   const socket = new WebSocket(`${url.replace(/^http/, 'ws')}?${search}`);
@@ -112,7 +115,11 @@ export function watchBySocket(
       (watchSeconds + 20) * 1000,
     );
 
+    // Later sockets wait for each other, so they have no such limit.
+    const opening = isTrial ? setTimeout(() => socket.close(), openingTimeoutMs) : undefined;
+
     socket.onopen = () => {
+      clearTimeout(opening);
       wasOpen = true;
       onOpen();
     };
@@ -126,6 +133,7 @@ export function watchBySocket(
     };
 
     socket.onerror = socket.onclose = () => {
+      clearTimeout(opening);
       clearTimeout(deadline);
       resolve(wasOpen);
     };

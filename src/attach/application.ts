@@ -1,9 +1,9 @@
 // Converts a real cluster's objects to an Application, so that the simulation's code can draw the
 // picture and find problems.
 import type { ApiObject } from '#api/meta/object.ts';
-import { Application } from '#scene/view/application.ts';
-import { Catalog } from '#scene/view/catalog.ts';
-import { nothingObserved } from '#scene/view/observations.ts';
+import { Application } from '#scene/model/application.ts';
+import { Catalog } from '#scene/model/catalog.ts';
+import { nothingObserved } from '#scene/model/observations.ts';
 import type { ClusterCache } from './cache.ts';
 import type { Kind } from './resources.ts';
 

@@ -1,7 +1,7 @@
 // Tests the picture and stories derived from a cache, for clusters that differ from our own.
 import { expect, test } from 'vitest';
-import { applyDiff } from '#scene/history/diff.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import { applyDiff } from '#scene/record/diff.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { FromSession } from '#session/protocol.ts';
 import { rolloutOf } from './rollout.ts';
 import { AttachedSession } from './attached-session.ts';

@@ -1,8 +1,8 @@
 // Implements session/protocol.ts for a real cluster. It only reads the cache, and rejects every
 // command.
 import { answerApps, type Apps } from '#scene/answer-apps.ts';
-import { sameData, toDiff, type Change } from '#scene/history/diff.ts';
-import type { SceneDiff, SceneRecord } from '#scene/history/records.ts';
+import { sameData, toDiff, type Change } from '#scene/record/diff.ts';
+import type { SceneDiff, SceneRecord } from '#scene/record/records.ts';
 import { protocolVersion } from '#actions/run.ts';
 import type { Control, FromSession, Query, ToSession } from '#session/protocol.ts';
 import {

@@ -8,10 +8,10 @@ import type {
 } from '#api/generated/apps-v1.ts';
 import type { Event, Node, Pod } from '#api/generated/core-v1.ts';
 import type { LeaseSpec } from '#api/generated/coordination-v1.ts';
-import { objectRecord } from '#scene/history/reducers/objects.ts';
-import { podRecord, requestsOf, type Requests } from '#scene/history/reducers/pods.ts';
-import type { Stored } from '#scene/history/reducers/stored-object.ts';
-import type { ObjectRecord, PodRecord } from '#scene/history/records.ts';
+import { objectRecord } from '#scene/record/reducers/objects.ts';
+import { podRecord, requestsOf, type Requests } from '#scene/record/reducers/pods.ts';
+import type { Stored } from '#scene/record/reducers/stored-object.ts';
+import type { ObjectRecord, PodRecord } from '#scene/record/records.ts';
 import type { Connection, Sink } from './reflector.ts';
 import { resources, type ApiObject, type Kind } from './resources.ts';
 

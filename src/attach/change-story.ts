@@ -1,13 +1,13 @@
 // Follows one change in a real cluster through managed fields, owner references, status and events.
 // There is no ordering across watches, so the story waits for states in the cache rather than for a
 // sequence of watch events.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { isTerminalPhase } from '#api/core/pod-state.ts';
-import { sameData } from '#scene/history/diff.ts';
-import type { PodRecord } from '#scene/history/records.ts';
-import { shortPod } from '#scene/history/names.ts';
-import { podElementId, type Story, type ElementId } from '#scene/story/story.ts';
-import type { Sentence } from '#scene/history/sentences.ts';
+import { sameData } from '#scene/record/diff.ts';
+import type { PodRecord } from '#scene/record/records.ts';
+import { shortPod } from '#scene/record/names.ts';
+import { podElementId, type Story, type ElementId } from '#scene/tell/story/story.ts';
+import type { Sentence } from '#scene/record/sentences.ts';
 import type { CachedEvent, ClusterCache, Workload } from './cache.ts';
 import { kubeletOf, partsOf } from './picture.ts';
 import { rolloutOf } from './rollout.ts';

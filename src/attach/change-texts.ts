@@ -1,5 +1,5 @@
 // The sentences for a real cluster's stories. Each states only what the API shows.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const titles = defineTexts('real.title', {
   created: '{{kind}} {{name}} was created',

@@ -1,7 +1,7 @@
 // The changes that an attached page offers, as data: the requests and the equivalent kubectl
 // arguments. write.ts sends them.
 import * as v from 'valibot';
-import { parseYamlNodes, toValue } from '#api/yaml/parse-yaml.ts';
+import { parseYamlNodes, toValue } from '#lang/yaml/parse-yaml.ts';
 import { kinds, resources, type Target } from './resources.ts';
 
 export type Write = { readonly target: Target } & (

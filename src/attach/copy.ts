@@ -1,9 +1,9 @@
 // Describes a simulated copy of a real cluster's workers and objects, as an ordinary Run.
 import { isTerminal } from '#api/core/pod-state.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import type { Node, Service } from '#api/generated/core-v1.ts';
 import { extendedResources } from '#api/core/extended-resources.ts';
-import { resourcesOf } from '#scene/history/reducers/pods.ts';
+import { resourcesOf } from '#scene/record/reducers/pods.ts';
 import { loadCopy, type LoadedCopy } from '#session/copies/load-copy.ts';
 import { newRun } from '#session/run/opening.ts';
 import { hasCode, list } from './api-client.ts';

@@ -2,14 +2,14 @@
 // the API gives evidence of it.
 import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Node } from '#api/generated/core-v1.ts';
-import { nodeRecord } from '#scene/history/reducers/objects.ts';
+import { nodeRecord } from '#scene/record/reducers/objects.ts';
 import type {
   MachineRecord,
   PodRecord,
   ProcessRecord,
   SceneRecord,
-} from '#scene/history/records.ts';
-import { machineElementId, componentElementId, type ElementId } from '#scene/story/story.ts';
+} from '#scene/record/records.ts';
+import { machineElementId, componentElementId, type ElementId } from '#scene/tell/story/story.ts';
 import type { ClusterCache } from './cache.ts';
 
 /**

@@ -1,8 +1,9 @@
 // Tests the reflector against scripted responses: pagination, bookmarks, expiry, errors and a lost
 // connection.
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { ClusterCache } from './cache.ts';
 import { reflect } from './reflector.ts';
+import { SocketTrial } from './socket-trial.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -63,6 +64,7 @@ async function play(responses: (Response | Error)[], hasSockets: boolean): Promi
   await reflect('Pod', cache.sink('Pod'), {
     base: 'http://127.0.0.1',
     namespace: '',
+    sockets: new SocketTrial(),
     signal: stop.signal,
     sleep,
   });
@@ -121,4 +123,39 @@ const cases: [string, () => (Response | Error)[], string][] = [
 test.each(cases)('%s', async (_name, responses, expected) => {
   for (const hasSockets of [true, false])
     expect((await play(responses(), hasSockets)).join(', ')).toBe(expected);
+});
+
+test('if the first socket hangs, every kind goes live over HTTP without trying another', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+
+  let opened = 0;
+  vi.stubGlobal('fetch', async (url: string) =>
+    url.includes('watch=') ? new Response('') : page([], '5'),
+  );
+  vi.stubGlobal('WebSocket', function () {
+    opened++;
+
+    const socket = { onclose() {}, close: () => socket.onclose() };
+    return socket;
+  });
+
+  const cache = new ClusterCache(() => 0);
+  const stop = new AbortController();
+  const options = {
+    base: 'http://127.0.0.1',
+    namespace: '',
+    sockets: new SocketTrial(),
+    signal: stop.signal,
+  };
+  const kinds = ['Pod', 'Node', 'Service'] as const;
+  const running = Promise.all(kinds.map((kind) => reflect(kind, cache.sink(kind), options)));
+
+  await vi.advanceTimersByTimeAsync(4000);
+  expect(kinds.map((kind) => cache.connections.get(kind)?.state)).toEqual(['live', 'live', 'live']);
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(opened).toBe(1);
+
+  stop.abort();
+  await Promise.all([running, vi.runAllTimersAsync()]);
 });

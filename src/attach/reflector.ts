@@ -3,6 +3,7 @@
 // detection of changes".
 import { ApiError, hasCode, list, watchBriefly, watchBySocket } from './api-client.ts';
 import { collectionPath, type ApiObject, type Kind } from './resources.ts';
+import type { SocketTrial } from './socket-trial.ts';
 
 export interface Connection {
   readonly state: 'loading' | 'live' | 'forbidden' | 'lost';
@@ -22,6 +23,7 @@ export interface Sink {
 export interface ReflectOptions {
   readonly base: string;
   readonly namespace: string;
+  readonly sockets: SocketTrial;
   /** Ends the loop after its current request. */
   readonly signal?: AbortSignal;
   readonly sleep?: (ms: number) => Promise<void>;
@@ -37,7 +39,7 @@ const realSleep = (ms: number) => new Promise<void>((resolve) => setTimeout(reso
 export async function reflect(
   kind: Kind,
   sink: Sink,
-  { base, namespace, signal, sleep = realSleep }: ReflectOptions,
+  { base, namespace, sockets, signal, sleep = realSleep }: ReflectOptions,
 ): Promise<void> {
   const url = base + collectionPath(kind, namespace);
   // Exclude node leases: the heartbeats of 1,000 nodes would be 100 events per second.
@@ -76,14 +78,25 @@ export async function reflect(
       allowWatchBookmarks: 'true',
       resourceVersion: version,
     };
-    if (
-      briefLeft === 0 &&
-      (await watchBySocket(url, query, () => sink.report({ state: 'live' }), take))
-    )
+    const trial = sockets.join();
+    const report = typeof trial === 'function' ? trial : undefined;
+    const onOpen = () => {
+      report?.(true);
+      sink.report({ state: 'live' });
+    };
+
+    const triesSocket = report !== undefined || (briefLeft === 0 && (await trial));
+    if (triesSocket && (await watchBySocket(url, query, onOpen, take, report !== undefined)))
       return;
+    report?.(false);
+
     // Browsers hide why an upgrade failed. HTTP either reveals the reason or works where WebSockets
     // are blocked.
-    (await watchBriefly(url, query)).forEach(take);
+    const events = await watchBriefly(url, query).catch((error: unknown) => {
+      if (report !== undefined) sockets.repeat();
+      throw error;
+    });
+    events.forEach(take);
     briefLeft = (briefLeft || briefWatches) - 1;
     sink.report({ state: 'live' });
   }

@@ -1,7 +1,7 @@
 // The only code that changes a real cluster. A change can be committed only through the result of
 // its dry run.
 import { structuredPatch } from 'diff';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { hasCode, request } from './api-client.ts';
 import { fieldManager, type Change, type Write } from './changes.ts';
 import { isNamespaced, objectPath, type ApiObject } from './resources.ts';

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { provideDescriptions } from '#api/meta/descriptions.ts';
 import type { PresetName } from '#actions/run.ts';
 import type { World } from '#kernel/world.ts';

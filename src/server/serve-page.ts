@@ -13,12 +13,13 @@ import { ExternalRequests } from './proxy/external-requests.ts';
 import { PageInlet } from './page-inlet.ts';
 import { joinParameter } from '#session/page-protocol.ts';
 import { pageServer } from './static-page.ts';
+import { listen, listenAsUsual, usualPorts } from './usual-port.ts';
 
 export interface PageOptions {
   readonly host: string;
   /** The HTTPS port for API clients. */
   readonly port: number;
-  readonly pagePort: number;
+  readonly pagePort: number | 'usual';
   /** The built page. */
   readonly folder: string;
   readonly allowedHosts?: readonly string[];
@@ -75,13 +76,11 @@ export async function serveWithPage(options: PageOptions): Promise<ServedPage> {
     identity,
     ...(options.allowedHosts === undefined ? {} : { allowedHosts: options.allowedHosts }),
   });
-  const pagePort = await new Promise<number>((resolve, reject) => {
-    page.once('error', reject);
-    page.listen(options.pagePort, options.host, () => {
-      const address = page.address();
-      resolve(typeof address === 'object' && address !== null ? address.port : options.pagePort);
-    });
-  }).catch((error: unknown) => {
+  const listening =
+    options.pagePort === 'usual'
+      ? listenAsUsual(page, usualPorts.page, options.host)
+      : listen(page, options.pagePort, options.host);
+  const pagePort = await listening.catch((error: unknown) => {
     opened.close();
     throw error;
   });

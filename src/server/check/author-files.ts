@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'n
 import { dirname, join, posix, resolve, sep } from 'node:path';
 import type { HomeFile } from '#actions/command.ts';
 import { isChartArchive } from '#actions/home.ts';
-import { textOfBytes } from '#api/meta/byte-text.ts';
+import { textOfBytes } from '#lib/byte-text.ts';
 
 const maxFiles = 500;
 const maxBytes = 2 ** 20;

@@ -1,6 +1,6 @@
 // Plays the scripted scenes of a post, each in its own cluster.
 import type { Nodes } from 'mdast';
-import { formatText } from '#actions/formats.ts';
+import { formatText } from '#text/formats.ts';
 import { findScenes, type FoundScene } from '#scripted/markup.ts';
 import { parseScript } from '#scripted/parse-script.ts';
 import { recordScript } from '#scripted/record.ts';

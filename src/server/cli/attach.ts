@@ -1,19 +1,18 @@
-// `terrarium attach`: starts the user's own `kubectl proxy` with the built page as its static
-// files. See docs/attach.md.
+// `terrarium attach`: serves the built page in front of the user's own `kubectl proxy`. See
+// docs/attach.md.
 import { execFileSync } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { acceptedPaths } from '#attach/resources.ts';
 import type { AttachSettings } from '#attach/settings.ts';
 import { pageServer } from '../static-page.ts';
-import { spawnTethered } from './tether.ts';
+import { listen, listenAsUsual, usualPorts } from '../usual-port.ts';
+import { attachedServer } from './attached-server.ts';
+import { startKubectlProxy } from './kubectl-proxy.ts';
+
+const host = '127.0.0.1';
 
 const usage = `usage: terrarium attach [flags]   shows your real cluster in the page (in a checkout: npm run attach -- [flags])
 
@@ -103,8 +102,8 @@ export async function attach(pageFolder: string, args: string[]): Promise<void> 
   );
 
   // The simulator opens third-party links and lessons, so it gets its own origin.
-  const simulator = createServer(pageServer(pageFolder)).listen(0, '127.0.0.1');
-  await once(simulator, 'listening');
+  const simulator = createServer(pageServer(pageFolder));
+  const simulatorPort = await listenAsUsual(simulator, usualPorts.attachedSimulator, host);
 
   const settings: AttachSettings = {
     context,
@@ -112,39 +111,26 @@ export async function attach(pageFolder: string, args: string[]): Promise<void> 
     namespace: flags.namespace,
     defaultNamespace: flags.namespace || defaultNamespace,
     canWrite: flags.write,
-    simulatorUrl: `http://127.0.0.1:${(simulator.address() as AddressInfo).port}/`,
+    simulatorUrl: `http://${host}:${simulatorPort}/`,
   };
-  const folder = mkdtempSync(join(tmpdir(), 'terrarium-attach-'));
-  for (const name of ['assets', 'favicon.svg'])
-    cpSync(join(pageFolder, name), join(folder, name), { recursive: true });
-  writeFileSync(
-    join(folder, 'index.html'),
-    attachedPage(readFileSync(join(pageFolder, 'index.html'), 'utf8'), settings),
-  );
 
-  // Any website may open a WebSocket to localhost, and the proxy does not check origins. The secret
-  // prefix keeps them out.
-  const prefix = `/${randomBytes(16).toString('hex')}/`;
-  const proxyFlags = [
-    '--address=127.0.0.1',
-    `--port=${flags.port}`,
-    `--www=${folder}`,
-    `--www-prefix=${prefix}`,
-    `--api-prefix=${prefix}cluster/`,
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(0));
+
+  const proxy = await startKubectlProxy(flags.kubectl, [
+    ...settings.kubectlFlags,
+    'proxy',
     '--append-server-path',
     `--accept-paths=${acceptedPaths(flags.namespace).join(',')}`,
     `--reject-methods=(?i)^(POST|PUT|CONNECT${flags.write ? '' : '|PATCH|DELETE'})$`,
-  ];
-  const proxy = spawnTethered(flags.kubectl, [...settings.kubectlFlags, 'proxy', ...proxyFlags]);
-  proxy.on('exit', (code) => process.exit(code ?? 1));
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(0));
-  process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
-  createInterface(proxy.stdout).on('line', (line) => {
-    const address = /^Starting to serve on (\S+)/.exec(line)?.[1];
-    if (address === undefined) return console.error(line);
-    console.error(
-      `Context ${context}, ${flags.write ? 'CHANGES ALLOWED' : 'read-only'}. Keep this address to yourself. Ctrl-C stops the proxy.`,
-    );
-    console.log(`PAGE=http://${address}${prefix}`);
-  });
+  ]);
+  const html = attachedPage(readFileSync(join(pageFolder, 'index.html'), 'utf8'), settings);
+  const { server, prefix } = attachedServer(html, pageFolder, proxy);
+  const port = await listen(server, Number(flags.port), host).catch((error: Error) =>
+    fail(`--port: ${error.message}`),
+  );
+
+  console.error(
+    `Context ${context}, ${flags.write ? 'CHANGES ALLOWED' : 'read-only'}. Keep this address to yourself. Ctrl-C stops the proxy.`,
+  );
+  console.log(`PAGE=http://${host}:${port}${prefix}`);
 }

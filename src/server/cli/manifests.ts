@@ -1,7 +1,8 @@
 // Reads the manifests passed to `--apply` and `cluster.apply`.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { textOfFile } from '#actions/file-text.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { fileNames } from '#programs/tools/kubectl/kustomize/kustomization-file.ts';
 import { buildKustomization } from '#programs/tools/kubectl/kustomize/kustomize.ts';
 
@@ -19,7 +20,7 @@ export function readManifests(path: string): readonly Manifest[] {
 
   const found = statSync(path).isDirectory()
     ? readFolder(path)
-    : [{ path, yaml: readFileSync(path, 'utf8') }];
+    : [{ path, yaml: textOfFile(readFileSync(path)) }];
   if (found.length === 0) throw new Error(`${path} has no .yaml, .yml or .json file`);
   return found;
 }
@@ -38,4 +39,4 @@ function readFolder(path: string): readonly Manifest[] {
 }
 
 const readIfFile = (path: string): string | undefined =>
-  existsSync(path) && statSync(path).isFile() ? readFileSync(path, 'utf8') : undefined;
+  existsSync(path) && statSync(path).isFile() ? textOfFile(readFileSync(path)) : undefined;

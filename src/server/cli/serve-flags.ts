@@ -1,12 +1,13 @@
 // Parses and validates the flags of `npm run serve`.
 import { isIP } from 'node:net';
 import { parseArgs } from 'node:util';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { parseDuration } from '#api/meta/time.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { parseDuration } from '#lib/time.ts';
 import { presetNames, type PresetName } from '#actions/run.ts';
 import { parseImageName } from '#wire/images/image-name.ts';
 import { isLoopback } from '../proxy/access-rules.ts';
 import type { ServeOptions } from '../serve-cluster.ts';
+import { usualPorts } from '../usual-port.ts';
 
 export class ServeFlagsError extends Error {}
 
@@ -37,19 +38,23 @@ export const usage = `usage: terrarium [flags]          start a cluster for kube
                      make pulls of this image fail; omit the tag to match all tags; repeatable
   --record           keep every input in memory, for /terrarium/v1/snapshot and link
   --state FILE       save the run to this file, and resume it if the file exists
-  --page [PORT]      serve the built page and use the cluster in the open tab (a free port)
+  --page [PORT]      serve the built page and use the cluster in the open tab (${usualPorts.page})
   --help`;
 
 export type ServeFlags = Omit<ServeOptions, 'onCrash' | 'onReplay'> & {
-  readonly pagePort?: number;
+  readonly pagePort?: number | 'usual';
   readonly plain?: boolean;
   readonly apply?: readonly string[];
 };
 
+const bareValues = { '--http': '0', '--page': 'usual' };
+
 /** `--http` and `--page` take an optional value, which parseArgs does not support. */
 function withDefaults(args: readonly string[]): string[] {
   return args.map((arg, at) =>
-    (arg === '--http' || arg === '--page') && !/^\d+$/.test(args[at + 1] ?? '') ? `${arg}=0` : arg,
+    (arg === '--http' || arg === '--page') && !/^\d+$/.test(args[at + 1] ?? '')
+      ? `${arg}=${bareValues[arg]}`
+      : arg,
   );
 }
 
@@ -196,7 +201,10 @@ export function readServeFlags(args: readonly string[]): ServeFlags | 'help' {
       plain: given.plain || undefined,
       allowedHosts: given['allow-host'],
       stateFile: given.state,
-      pagePort: given.page === undefined ? undefined : number('page', given.page, 0, 65_535, true),
+      pagePort:
+        given.page === undefined || given.page === 'usual'
+          ? given.page
+          : number('page', given.page, 0, 65_535, true),
       chosen:
         given.preset === undefined && given.seed === undefined && given.nodes === undefined
           ? undefined

@@ -49,7 +49,7 @@ function crash({ preset, seed }: ServeFlags, error: unknown): void {
 }
 
 /** Serves the built page, building it first if needed. */
-async function servePageOf(options: ServeFlags, pagePort: number): Promise<void> {
+async function servePageOf(options: ServeFlags, pagePort: number | 'usual'): Promise<void> {
   if (!existsSync(`${pageFolder}index.html`)) {
     console.error('building the page...');
 

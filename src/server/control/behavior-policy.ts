@@ -1,7 +1,7 @@
 // An admission policy that adds stand-in annotations to new pods, so that a test can control their
 // behavior.
 import { parseStandInAnnotations, standInPrefix } from '#api/core/stand-in-annotations.ts';
-import { sha256Hex } from '#api/meta/sha256.ts';
+import { sha256Hex } from '#lib/sha256.ts';
 
 export interface ChosenPods {
   /** The image, with or without its tag. */

@@ -3,11 +3,11 @@
 import * as v from 'valibot';
 import { exitCode, worker } from '#actions/fields.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { quantityProblem, wholeValue } from '#api/meta/quantity.ts';
 import { containerPath, type ContainerRecord } from '#programs/node/containerd/records.ts';
 import { parseImageName } from '#wire/images/image-name.ts';
-import { formatDuration, parseDuration } from '#api/meta/time.ts';
+import { formatDuration, parseDuration } from '#lib/time.ts';
 import { encodeLink } from '#session/links/encode-link.ts';
 import { decodeLink } from '#session/links/link.ts';
 import type { Command } from '#actions/command.ts';

@@ -9,8 +9,8 @@ import { dirname } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { formatDuration, parseDuration } from '#api/meta/time.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { formatDuration, parseDuration } from '#lib/time.ts';
 
 /** A simulated duration in Go's format: `500ms`, `90s`, `1h30m`. At most 168 hours. */
 export type Duration = `${number}${string}`;

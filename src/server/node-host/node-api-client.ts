@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { request as httpRequest, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 import { Agent as SecureAgent, request as httpsRequest } from 'node:https';
-import { ByteTextDecoder, bytesOfText } from '#api/meta/byte-text.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { ByteTextDecoder, bytesOfText } from '#lib/byte-text.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Status } from '#api/meta/object.ts';
 import { ApiError, failureStatus } from '#client/api-error.ts';
 import type { ApiStream, PathClient, RawResponse, RequestOptions } from '#client/contract.ts';

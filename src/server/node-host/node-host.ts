@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync }
 import { createServer, type Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { dirname, posix } from 'node:path';
-import { ByteTextDecoder, bytesOfText, textOfBytes } from '#api/meta/byte-text.ts';
+import { ByteTextDecoder, bytesOfText, textOfBytes } from '#lib/byte-text.ts';
 import type {
   Connection,
   Disk,
@@ -238,7 +238,7 @@ const tasks: Tasks = {
 
 // ---------------------------------------------------------------- files, sockets, terminal
 
-/** Decodes bytes. Invalid UTF-8 is preserved as described in api/meta/byte-text.ts. */
+/** Decodes bytes. Invalid UTF-8 is preserved as described in lib/byte-text.ts. */
 function textOf(bytes: Buffer): string {
   const text = bytes.toString('utf8');
   return text.includes('\ufffd') ? textOfBytes(bytes) : text;

@@ -9,7 +9,7 @@ import {
 } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import type { Duplex } from 'node:stream';
-import { bytesOfText } from '#api/meta/byte-text.ts';
+import { bytesOfText } from '#lib/byte-text.ts';
 import { refusal } from '#programs/tools/kubectl/commands/proxy.ts';
 import { CommandError } from '#programs/tools/kubectl/errors.ts';
 import type { ProxyPlan, Route } from '#programs/tools/kubectl/proxy-plan.ts';

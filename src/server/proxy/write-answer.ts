@@ -1,6 +1,6 @@
 // Serializes a simulated response for an external client.
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { bytesOfText } from '#api/meta/byte-text.ts';
+import { bytesOfText } from '#lib/byte-text.ts';
 import type { ExternalResponse } from '#session/protocol.ts';
 import { wantsIndentedJson } from '#wire/http/http-text.ts';
 import type { Listener } from './external-requests.ts';

@@ -1,5 +1,5 @@
 // One remote command for exec or attach, over either a WebSocket or SPDY streams.
-import { ByteTextDecoder, bytesOfText } from '#api/meta/byte-text.ts';
+import { ByteTextDecoder, bytesOfText } from '#lib/byte-text.ts';
 import type { ExternalResponse } from '#session/protocol.ts';
 import type { ExternalRequestHead } from '#actions/command.ts';
 import { forTerminal, LineDiscipline } from './line-discipline.ts';
