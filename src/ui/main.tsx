@@ -2,7 +2,7 @@
 import './design/base.css';
 import { startTransition, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { languageOf } from '#actions/languages.ts';
+import { languageOf } from '#text/languages.ts';
 import { App } from './app/App.tsx';
 import { findAttachTag } from './app/attach/attach-tag.ts';
 import { preloadTerminal } from './app/frame/TabBody.tsx';
@@ -11,11 +11,13 @@ import { startTexts } from './i18n/i18n.ts';
 import type { Scope } from './i18n/load-texts.ts';
 import { opensMore } from './i18n/plain-visit.ts';
 import { Page, type PageOptions } from './store/page.ts';
-import { PageContext } from './store/use-page.ts';
+import { PageContext } from './store/hooks/use-page.ts';
 import { workerPort } from './store/connection/worker-port.ts';
 import { isLoadError } from './design/load-error.ts';
+import { ignoreRepeatedGestures } from './design/one-action.ts';
 import { Failure } from './design/Part.tsx';
 import { Translatable } from './i18n/Translatable.tsx';
+import { browserAreas } from './storage/page-storage.ts';
 
 const preloadAfterMs = 1500;
 /** Saved work usually loads within this time, which avoids a flash of an empty cluster. */
@@ -30,8 +32,7 @@ const browser: Omit<PageOptions, 'openPort'> = {
     language,
     theme: html.dataset['theme'] === 'dark' ? 'dark' : 'light',
   },
-  localStorage: () => localStorage,
-  sessionStorage: () => sessionStorage,
+  ...browserAreas,
   locks: navigator.locks,
 };
 
@@ -48,6 +49,7 @@ const container = document.getElementById('root');
 if (container === null) throw new Error('index.html has no #root');
 
 const root = createRoot(container);
+ignoreRepeatedGestures(window);
 
 function mount(content: ReactNode): void {
   // In a transition, React renders in short slices.

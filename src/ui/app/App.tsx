@@ -7,11 +7,11 @@ import { Notices } from './Notices.tsx';
 import { DesktopPage } from './frame/DesktopPage.tsx';
 import { PhonePage } from './frame/PhonePage.tsx';
 import { useIsWide } from '../design/wide.ts';
-import { useRun, useView, usePage } from '../store/use-page.ts';
+import { useRun, useView, usePage } from '../store/hooks/use-page.ts';
 import { Part, Failure } from '../design/Part.tsx';
 import { onDemand } from '../design/on-demand.tsx';
 import { CourseLoading } from '../panels/learn/CourseLoading.tsx';
-import { useIsAtLearn } from '../store/lesson/lesson-controls.ts';
+import { useIsAtLearn } from '../store/hooks/lesson-controls.ts';
 import css from './page.module.css';
 
 const LearnPage = onDemand(
@@ -69,7 +69,7 @@ export function App() {
   return (
     <>
       {isAtLearn && (
-        <Part name="lesson" close={() => page.view.setCard('play')}>
+        <Part name="lesson" close={() => page.view.report({ type: 'learnClosed' })}>
           <LearnPage />
         </Part>
       )}

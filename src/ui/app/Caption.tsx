@@ -1,13 +1,12 @@
 // Says what the picture is showing: as its title on a desktop, and below it everywhere else.
 import { Snail } from 'lucide-react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { Marked } from '../design/Marked.tsx';
 import { useIsWide } from '../design/wide.ts';
 import { timeLeft } from '../i18n/format.ts';
 import { useSay } from '../i18n/say.ts';
 import { describeWait, useNextWait } from '../panels/story/next-wait.ts';
 import {
-  useApps,
   useLesson,
   useNotices,
   usePage,
@@ -16,15 +15,16 @@ import {
   useStory,
   useView,
   useActivity,
-} from '../store/use-page.ts';
+  useHasCloseUp,
+} from '../store/hooks/use-page.ts';
 import { usePastBanner } from './Past.tsx';
 import css from './caption.module.css';
 import { isAtStep } from '#session/playback/playhead.ts';
 import { useIsReplay } from '../panels/player/use-is-replay.ts';
-import { isStepping, shownStep } from '../store/activity/story-store.ts';
+import { isStepping, shownStep } from '../store/mirror/story-store.ts';
 import { ChapterNumber } from '../design/ChapterNumber.tsx';
-import { podVerdict } from '#scene/facts/verdicts.ts';
-import { beatTitle } from '#scene/story/beats.ts';
+import { podVerdict } from '#scene/model/facts/verdicts.ts';
+import { beatTitle } from '#scene/tell/story/beats.ts';
 import { subjectOfCaption } from './caption-subject.ts';
 import { chapterOfStep } from './open-chapter.ts';
 import { ChapterSentence } from './ChapterSentence.tsx';
@@ -55,7 +55,7 @@ export function Caption(props: CaptionProps) {
   const { isTitle = false, tellsStep = false, isCompact = false, notices, children } = props;
   const hasStory = useStory(isStepping);
   const hasCrashed = useRun((run) => run.phase === 'crashed');
-  const hasCloseUp = useApps(({ closeUp, held }) => (closeUp ?? held) !== undefined);
+  const hasCloseUp = useHasCloseUp();
   const isCovered = useView(({ enlarged }) => enlarged !== undefined) && !isCompact;
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
   // The caption is about the map. Below a lesson's close-up, it would tell a different story.
@@ -172,7 +172,7 @@ function useRecovery() {
 function useKeepsChapter(isTitle: boolean): boolean {
   const isWide = useIsWide();
   const isFault = useStory(({ motion }) => motion?.line === '' && motion.chapters.length > 0);
-  const picture = useApps((state) => state.picture);
+  const picture = useView((state) => state.picture);
   const isOpen = useIsChapterOpen();
   const isSkipping = useRun((run) => run.isSkipping);
 
@@ -228,7 +228,7 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
   const say = useSay();
   const motion = useStory((state) => state.motion);
   const wait = useNextWait();
-  const picture = useApps((state) => state.picture);
+  const picture = useView((state) => state.picture);
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
   const latest = motion?.chapters.at(-1);
   const isFromEarlierStep = useIsFromEarlierStep();

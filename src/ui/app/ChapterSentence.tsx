@@ -1,5 +1,5 @@
 // The playing chapter's words.
-import type { Chapter } from '#scene/story/chapters.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
 import { useSay } from '../i18n/say.ts';
 import { Marked } from '../design/Marked.tsx';
 

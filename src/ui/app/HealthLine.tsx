@@ -1,9 +1,9 @@
 // The health line: the worst thing that is true now, on one line. Clicking it shows the causes.
 import { useLayoutEffect, useRef } from 'react';
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 import { useSay } from '../i18n/say.ts';
-import { useShownHealth, useShownProblems } from '../store/picture/shown-problems.ts';
-import { usePage } from '../store/use-page.ts';
+import { useShownHealth, useShownProblems } from '../store/hooks/shown-problems.ts';
+import { usePage } from '../store/hooks/use-page.ts';
 import css from './health.module.css';
 
 const label = defineText('healthLine.label', 'Cluster health');
@@ -65,7 +65,10 @@ export function HealthLine() {
       {problems.length === 0 ? (
         <p>{words}</p>
       ) : (
-        <button type="button" onClick={() => page.view.showTab('problems')}>
+        <button
+          type="button"
+          onClick={() => page.view.report({ type: 'tabChosen', tab: 'problems' })}
+        >
           {words}
         </button>
       )}

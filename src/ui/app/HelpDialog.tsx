@@ -1,8 +1,8 @@
 // The help dialog: keyboard shortcuts and a legend. Loaded lazily.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { useSay } from '../i18n/say.ts';
 import { DialogFrame } from '../design/DialogFrame.tsx';
-import { usePage, useSettings } from '../store/use-page.ts';
+import { usePage, useSettings } from '../store/hooks/use-page.ts';
 import { uiLabels } from '../labels/ui.ts';
 import css from './help.module.css';
 

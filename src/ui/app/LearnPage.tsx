@@ -3,7 +3,7 @@ import { Ellipsis } from 'lucide-react';
 import { MenuButton } from '../design/MenuButton.tsx';
 import { useSay } from '../i18n/say.ts';
 import { Learn } from '../panels/learn/Learn.tsx';
-import { usePage } from '../store/use-page.ts';
+import { usePage } from '../store/hooks/use-page.ts';
 import { pageItems } from './more-items.ts';
 import css from './page.module.css';
 import { LanguageButton } from './TopBar.tsx';

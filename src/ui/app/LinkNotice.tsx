@@ -3,7 +3,7 @@
 import { X } from 'lucide-react';
 import { useSay } from '../i18n/say.ts';
 import { IconButton } from '../design/Button.tsx';
-import { useNotices, usePage } from '../store/use-page.ts';
+import { useNotices, usePage } from '../store/hooks/use-page.ts';
 import { uiLabels } from '../labels/ui.ts';
 import css from './notices.module.css';
 

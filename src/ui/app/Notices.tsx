@@ -6,7 +6,7 @@ import { Part } from '../design/Part.tsx';
 import { LinkNotice } from './LinkNotice.tsx';
 import { CopyNotice, IdleTailNotice, SilenceNotice, UnsavedNotice } from './SaveNotices.tsx';
 import { UpdateNotice } from './UpdateNotice.tsx';
-import { useNotices, usePage } from '../store/use-page.ts';
+import { useNotices, usePage } from '../store/hooks/use-page.ts';
 import { updatedText } from '../design/load-error.ts';
 import { useIsOutdated } from '../design/use-is-outdated.ts';
 import { useSay } from '../i18n/say.ts';

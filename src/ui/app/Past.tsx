@@ -1,12 +1,19 @@
 // Banners for a replay in progress, for a page that has paused itself, and for viewing the past.
+import { defineTexts } from '#text/text.ts';
 import { useSay } from '../i18n/say.ts';
 import { Button } from '../design/Button.tsx';
 import { clock } from '../i18n/format.ts';
-import { holdsTime } from '../store/lesson/lesson-state.ts';
-import { useRun, useLesson, useStory, useNotices, usePage } from '../store/use-page.ts';
+import { canContinueFromHere, continueFromHere } from '../store/commands/player-controls.ts';
+import { holdsTime } from '../store/lesson/lesson-store.ts';
+import { useRun, useLesson, useStory, useNotices, usePage } from '../store/hooks/use-page.ts';
 import { pageLabels } from '../labels/page.ts';
 import { bannerOf } from './banner.ts';
 import css from './page.module.css';
+
+const texts = defineTexts('fork', {
+  button: 'Continue from here',
+  hint: 'Starts a new history at this moment. Undo brings back what came later.',
+});
 
 export const Past = () => usePastBanner();
 
@@ -15,7 +22,7 @@ export function usePastBanner(hasMessage = false) {
   const page = usePage();
   const say = useSay();
   const isPast = useRun((run) => run.past);
-  const isReview = useRun(({ playhead }) => playhead.kind === 'review');
+  const mayContinue = useRun(() => canContinueFromHere(page));
   const seconds = useRun((run) => Math.floor(run.nowMs / 1000));
   const isAtOldest = useRun((run) => run.oldestMs > 0 && run.nowMs <= run.oldestMs);
   const isHeld = useLesson((state) => holdsTime(state) || state.attempt.verdict !== undefined);
@@ -55,11 +62,14 @@ export function usePastBanner(hasMessage = false) {
 
   return (
     <p className={css.past} role="status">
-      {isAtOldest && `${say(pageLabels['time.oldest']())} `}
-      {say(
-        pageLabels[isReview ? 'time.review' : 'time.past']({
-          time: clock(seconds * 1000).slice(0, -4),
-        }),
+      <span>
+        {isAtOldest && `${say(pageLabels['time.oldest']())} `}
+        {say(pageLabels['time.past']({ time: clock(seconds * 1000).slice(0, -4) }))}
+      </span>
+      {mayContinue && (
+        <Button title={say(texts.hint())} onClick={() => continueFromHere(page)} data-continue-here>
+          {say(texts.button())}
+        </Button>
       )}
     </p>
   );

@@ -2,9 +2,9 @@
 import { useSay } from '../i18n/say.ts';
 import { Button } from '../design/Button.tsx';
 import { ShareBugButton } from '../pictures/problems/ShareBugButton.tsx';
-import { startPreset } from '../store/start/boot.ts';
-import { recover } from '../store/saved/open-cluster.ts';
-import { useRun, usePage } from '../store/use-page.ts';
+import { startPreset } from '../clusters/boot.ts';
+import { recover } from '../clusters/open-cluster.ts';
+import { useRun, usePage } from '../store/hooks/use-page.ts';
 import { pageLabels } from '../labels/page.ts';
 import { clustersLabels } from '../labels/clusters.ts';
 import css from '../panels/story/story.module.css';

@@ -2,7 +2,7 @@
 import { Button } from '../design/Button.tsx';
 import { DialogFrame } from '../design/DialogFrame.tsx';
 import { useSay } from '../i18n/say.ts';
-import { useNotices } from '../store/use-page.ts';
+import { useNotices } from '../store/hooks/use-page.ts';
 import css from './notices.module.css';
 
 function ChoiceDialog() {
@@ -30,10 +30,11 @@ export default function QuestionDialog() {
   const question = useNotices((state) => state.question);
   if (question === undefined) return <ChoiceDialog />;
 
-  const { title, text, yes, no, answer } = question;
+  const { title, text, more, yes, no, answer } = question;
   return (
     <DialogFrame title={say(title)} closeLabel={say(no)} close={() => answer(false)}>
       <p>{say(text)}</p>
+      {more && <p>{say(more)}</p>}
       <div className={css.answers}>
         <Button onClick={() => answer(false)} data-answer="no">
           {say(no)}

@@ -1,31 +1,31 @@
 // Notices about saved work, which stay until they're closed or no longer apply.
 import { X } from 'lucide-react';
 import { Button, IconButton } from '../design/Button.tsx';
-import { exportCluster } from '../panels/clusters/cluster-file.ts';
 import { download } from '../design/download.ts';
 import { useSay } from '../i18n/say.ts';
-import { savedTexts } from '../store/saved/texts.ts';
-import { isLive } from '../store/player/run-store.ts';
-import { openCopy } from '../store/start/switch-cluster.ts';
-import { useSaved, useNotices, useRun, usePage } from '../store/use-page.ts';
+import { savedTexts } from '../store/saver/texts.ts';
+import { isLive } from '../store/mirror/run-store.ts';
+import { openCopy } from '../clusters/switch-cluster.ts';
+import { useSaved, useNotices, useRun, usePage } from '../store/hooks/use-page.ts';
 import { clustersLabels } from '../labels/clusters.ts';
 import { pageLabels } from '../labels/page.ts';
+import { useStorage } from '../store/hooks/use-stored.ts';
 import css from './notices.module.css';
 
 /** It doesn't come back once it's closed. The browser still asks before the user leaves. */
 export function UnsavedNotice() {
   const page = usePage();
   const say = useSay();
-  const unsaved = useSaved((saved) => saved.unsaved);
+  const hasCluster = useSaved((saved) => saved.unsaved.size > 0);
+  const hasOther = useStorage((storage) => storage.hasUnsavedWork);
   const isKnown = useNotices((state) => state.knowsOfUnsaved);
-  if (unsaved.size === 0 || isKnown) return null;
+  if (!(hasCluster || hasOther) || isKnown) return null;
+
+  const save = async () => (await import('../panels/clusters/backup-file.ts')).downloadBackup(page);
   return (
     <div className={css.notice} data-kept="unsaved">
       <span>{say(clustersLabels.unsaved())}</span>
-      <Button
-        kind="primary"
-        onClick={() => unsaved.forEach((cluster) => exportCluster(cluster, cluster.name))}
-      >
+      <Button kind="primary" onClick={() => page.errors.catch(save())}>
         {say(clustersLabels.download())}
       </Button>
       <IconButton label={say(clustersLabels.close())} onClick={() => page.notices.dismissUnsaved()}>

@@ -7,8 +7,8 @@ import { Jump } from '../panels/player/Player.tsx';
 import { useIsReplay } from '../panels/player/use-is-replay.ts';
 import { useNextWait } from '../panels/story/next-wait.ts';
 import { takeOffer } from '../store/commands/actions.ts';
-import { retell } from '../store/activity/story-navigation.ts';
-import { usePage, useStory } from '../store/use-page.ts';
+import { retell } from '../store/commands/story-navigation.ts';
+import { usePage, useStory } from '../store/hooks/use-page.ts';
 import { Caption } from './Caption.tsx';
 
 export function SceneCaption() {

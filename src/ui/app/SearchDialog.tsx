@@ -3,24 +3,25 @@
 import { useEffect, useState } from 'react';
 import { Command } from 'cmdk';
 import { say, useSay } from '../i18n/say.ts';
+import { useFirstItems } from '../design/ShowMore.tsx';
 import { DialogFrame } from '../design/DialogFrame.tsx';
 import type { MenuItems } from '../design/Menu.tsx';
 import { useNotebook } from '../panels/learn/notebook.ts';
 import { findResults, ResultText } from '../panels/learn/SearchResults.tsx';
-import { isInExam } from '../store/lesson/lesson-state.ts';
-import { isHiddenByTeacher } from '../store/start/address.ts';
-import { continueLesson, openNotes } from '../panels/lesson/lesson-store.ts';
-import { undo } from '../store/player/controls.ts';
+import { isInExam } from '../store/lesson/lesson-store.ts';
+import { isHiddenByTeacher } from '../store/address/address.ts';
+import { continueLesson, openNotes } from '../panels/lesson/lesson-player.ts';
+import { undo } from '../store/commands/player-controls.ts';
 import { nameOf } from '../store/files/files-store.ts';
 import { proseOf } from '../store/lesson/lesson-library.ts';
-import { showPanel } from '../store/frame/show-panel.ts';
 import { moreItems } from './more-items.ts';
 import { findEntries, type Entry } from './search.ts';
 import type { Page } from '../store/page.ts';
-import { usePage } from '../store/use-page.ts';
+import { usePage } from '../store/hooks/use-page.ts';
 import { deskLabels } from '../labels/desk.ts';
 import { pageLabels } from '../labels/page.ts';
 import { uiLabels } from '../labels/ui.ts';
+import { chooseTab } from '../store/commands/show-panel.ts';
 import css from './search.module.css';
 
 function inCluster(page: Page): readonly Entry[] {
@@ -61,7 +62,7 @@ function ofMenu(items: MenuItems, about: string): readonly Entry[] {
 function actions(page: Page): readonly Entry[] {
   const tools = (['files', 'terminal', 'browser', 'etcd'] as const).map((name) => ({
     label: say(pageLabels[`dock.${name}`]()),
-    run: () => showPanel(page, name),
+    run: () => chooseTab(page, name),
   }));
   const others = [
     { label: say(pageLabels['top.break']()), run: () => page.view.openDialog('break') },
@@ -78,7 +79,7 @@ async function filesAndLessons(page: Page): Promise<readonly Entry[]> {
   const [library] = await Promise.all([page.lesson.loadLibrary(), page.files.refresh()]);
   const openFile = (path: string) => () => {
     page.files.open(path);
-    showPanel(page, 'files');
+    page.view.report({ type: 'fileOpened' });
   };
 
   const lessons = isHiddenByTeacher('course') ? [] : Object.values(library.lessons);
@@ -114,7 +115,9 @@ export function SearchDialog() {
 
   const notebook = useNotebook();
   const hasNotes = notebook && !isHiddenByTeacher('course') && !isInExam(page.lesson.state);
-  const results = hasNotes ? findResults(notebook, text) : [];
+  const results = hasNotes ? findResults(notebook, text).results : [];
+
+  const [found, more] = useFirstItems(findEntries(entries, text), 40);
 
   const choose = (run: () => void) => {
     page.view.closeDialog();
@@ -142,7 +145,7 @@ export function SearchDialog() {
         />
         <Command.List label={say(deskLabels['search.title']())}>
           <Command.Empty>{say(deskLabels['search.nothing']())}</Command.Empty>
-          {findEntries(entries, text).map(({ entry, label }) => {
+          {found.map(({ entry, label }) => {
             const key = String(entries.indexOf(entry));
             return (
               <Command.Item key={key} value={key} onSelect={() => choose(entry.run)}>
@@ -161,6 +164,7 @@ export function SearchDialog() {
           ))}
         </Command.List>
       </Command>
+      {more}
     </DialogFrame>
   );
 }

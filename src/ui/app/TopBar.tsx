@@ -1,22 +1,28 @@
 // The top bar: the name, the current cluster, and a few always-available controls. Less common ones
 // are in a single menu.
 import { Ellipsis } from 'lucide-react';
-import { languageNames } from '#actions/languages.ts';
+import { languageNames } from '#text/languages.ts';
 import { cloudPresets } from '#actions/run.ts';
 import { Button } from '../design/Button.tsx';
 import { Logo } from '../design/Logo.tsx';
 import { PictureSwitch } from '../pictures/Picture.tsx';
 import { ApiProxyButton } from '../panels/api-proxy/ApiProxyButton.tsx';
-import { goBack, returnLabelKey } from '../store/saved/open-cluster.ts';
-import { isInExam, isWithoutPicture } from '../store/lesson/lesson-state.ts';
+import { goBack, returnLabelKey } from '../clusters/open-cluster.ts';
+import { isInExam, isWithoutPicture } from '../store/lesson/lesson-store.ts';
 import { MenuButton } from '../design/MenuButton.tsx';
 import { useSay } from '../i18n/say.ts';
 import { texts } from './frame/texts.ts';
-import { useIsAtLearn, useLessonControls } from '../store/lesson/lesson-controls.ts';
-import { showPicture } from '../store/frame/show-panel.ts';
+import { useIsAtLearn, useLessonControls } from '../store/hooks/lesson-controls.ts';
 import { HealthLine } from './HealthLine.tsx';
 import { languageItems, leaveAndStartOver, moreItems } from './more-items.ts';
-import { useLesson, usePage, useScene, useRun, useSaved, useSettings } from '../store/use-page.ts';
+import {
+  useLesson,
+  usePage,
+  useScene,
+  useRun,
+  useSaved,
+  useSettings,
+} from '../store/hooks/use-page.ts';
 import { useIsSideways } from '../design/wide.ts';
 import { uiLabels } from '../labels/ui.ts';
 import { pageLabels } from '../labels/page.ts';
@@ -36,7 +42,9 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
   if (useIsAtLearn()) return <div className={css.top} />;
 
   // On a phone, most tabs hide the picture.
-  const uncoverPicture = compact && !isSideways ? () => showPicture(page) : undefined;
+  const uncoverPicture =
+    compact && !isSideways ? () => page.view.report({ type: 'actionStarted' }) : undefined;
+
   return (
     <header className={css.top}>
       {hasPicture && (
@@ -59,7 +67,9 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
           kind="quiet"
           onClick={() =>
             page.errors.catch(
-              import('../panels/lesson/lesson-store.ts').then(({ openCourse }) => openCourse(page)),
+              import('../panels/lesson/lesson-player.ts').then(({ openCourse }) =>
+                openCourse(page),
+              ),
             )
           }
           data-lessons
@@ -148,7 +158,7 @@ function OwnCluster() {
   const leave = async () => {
     // A finished lesson's card is about the lesson's cluster.
     if (page.lesson.state.phase !== 'list')
-      (await import('../panels/lesson/lesson-store.ts')).leaveLesson(page);
+      (await import('../panels/lesson/lesson-player.ts')).leaveLesson(page);
     goBack(page);
   };
 

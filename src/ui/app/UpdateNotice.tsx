@@ -1,7 +1,7 @@
 // Notifies the user that there is a newer build. The page never reloads on its own in
 // the middle of a lesson.
 import { Button } from '../design/Button.tsx';
-import { useNotices, usePage } from '../store/use-page.ts';
+import { useNotices, usePage } from '../store/hooks/use-page.ts';
 import { updatedText } from '../design/load-error.ts';
 import { useSay } from '../i18n/say.ts';
 import { panelsLabels } from '../labels/panels.ts';

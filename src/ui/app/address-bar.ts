@@ -1,6 +1,6 @@
 // Keeps the browser's URL and history in sync with the current cluster (decision 11).
-import { withCluster } from '../store/start/address.ts';
-import type { ShownCluster } from '../store/saved/cluster-saver.ts';
+import { withCluster } from '../store/address/address.ts';
+import type { ShownCluster } from '../store/saver/cluster-saver.ts';
 import type { Page } from '../store/page.ts';
 
 /** Learn adds one history entry, so that Back closes it. That entry is used again once it's `closed`. */
@@ -45,7 +45,7 @@ export class AddressBar {
 
     // Leaving a lesson may pass through Learn, so only the result counts.
     const followLearn = () => queueMicrotask(() => this.markLearn());
-    page.view.subscribe((now, before) => now.card !== before.card && followLearn());
+    page.view.subscribe((now, before) => now.mode !== before.mode && followLearn());
     page.lesson.subscribe((now, before) => now.phase !== before.phase && followLearn());
     page.view.subscribe(({ dialog }, before) => {
       if (dialog !== undefined && before.dialog === undefined) this.markDialog();
@@ -70,7 +70,7 @@ export class AddressBar {
     if (this.arrivals > 0 || lesson.state.phase !== 'list') return;
 
     const marks = currentMarks();
-    const learn = view.state.card === 'lessons' ? 'open' : 'closed';
+    const learn = view.state.mode === 'learn' ? 'open' : 'closed';
     if (marks.learn !== undefined) writeEntry('replaceState', { ...marks, learn });
     else if (learn === 'open') writeEntry('pushState', { ...marks, learn, isForDialogs: false });
   }

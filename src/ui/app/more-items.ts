@@ -1,13 +1,14 @@
 // The items in the top bar's "More" menu: settings, dialogs, and cluster selection.
-import { languageNames, languages, type Language } from '#actions/languages.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { languageNames, languages, type Language } from '#text/languages.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { MenuItem, MenuItems } from '../design/Menu.tsx';
-import { startOver } from '../store/start/first-visit.ts';
-import { redo, speedItems } from '../store/player/controls.ts';
-import { savedTexts } from '../store/saved/texts.ts';
-import { goBack, returnLabelKey } from '../store/saved/open-cluster.ts';
-import { isInExam, isWithoutPicture } from '../store/lesson/lesson-state.ts';
-import type { Dialog } from '../store/frame/view-store.ts';
+import { startOver } from '../clusters/first-visit.ts';
+import { redo, speedItems } from '../store/commands/player-controls.ts';
+import { canRedo } from '../store/saver/cluster-saver.ts';
+import { savedTexts } from '../store/saver/texts.ts';
+import { goBack, returnLabelKey } from '../clusters/open-cluster.ts';
+import { isInExam, isWithoutPicture } from '../store/lesson/lesson-store.ts';
+import type { Dialog } from '../store/workspace/view-store.ts';
 import type { Page } from '../store/page.ts';
 import { speedText } from '../i18n/format.ts';
 import { say } from '../i18n/say.ts';
@@ -36,7 +37,7 @@ const opens = (page: Page, dialog: Dialog, label: string): MenuItem => ({
 /** Also leaves any lesson, whose code is then already loaded. */
 export async function leaveAndStartOver(page: Page): Promise<void> {
   if (page.lesson.state.phase !== 'list')
-    (await import('../panels/lesson/lesson-store.ts')).leaveLesson(page, false);
+    (await import('../panels/lesson/lesson-player.ts')).leaveLesson(page, false);
   startOver(page);
 }
 
@@ -81,7 +82,7 @@ function clusterItems(page: Page, isPhone: boolean): MenuItems {
       },
     opens(page, 'clusters', say(clustersLabels.title())),
     isPhone &&
-      page.saver.state.future !== undefined && {
+      canRedo(page.saver.state) && {
         label: say(savedTexts.redo()),
         run: () => redo(page),
       },
@@ -105,7 +106,7 @@ export function pageItems(page: Page, isPhone: boolean): MenuItems {
     },
     !isPhone && {
       label: say(isCollapsed ? texts.expand() : texts.collapse()),
-      run: () => page.view.toggleColumn(),
+      run: () => page.view.report({ type: 'columnToggled' }),
     },
     opens(page, 'class', say(panelsLabels['class.title']())),
     opens(page, 'help', say(pageLabels['top.help']())),

@@ -4,12 +4,12 @@ import type { Page } from '../store/page.ts';
 export function followNotes({ address, lesson, view }: Page): void {
   if (address.notes !== undefined) {
     lesson.showNotes({ id: address.notes });
-    view.setCard('lessons');
+    view.report({ type: 'learnOpened' });
   }
 
   let written = address.notes;
   const write = (): void => {
-    const id = view.state.card === 'lessons' ? lesson.state.notes?.id : undefined;
+    const id = view.state.mode === 'learn' ? lesson.state.notes?.id : undefined;
     if (id === written) return;
     written = id;
 

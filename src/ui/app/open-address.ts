@@ -1,19 +1,19 @@
 // Starts the scene that the URL specifies: a lesson, a built-in story, a manifest, a command or a
 // plain run.
-import { disasters } from '#scene/story/disasters.ts';
+import { disasters } from '#scene/tell/story/disasters.ts';
 import { say } from '../i18n/say.ts';
 import { openLessonAt } from '../panels/class/open-lesson.ts';
-import { openForeignLesson } from '../panels/lesson/lesson-store.ts';
+import { openForeignLesson } from '../panels/lesson/lesson-player.ts';
 import { showWhatApplyDoes } from '../panels/story/first-story.ts';
 import { applyYaml, runAndTell } from '../store/commands/actions.ts';
-import { startRun } from '../store/start/boot.ts';
-import { playDisaster } from '../store/start/disaster.ts';
+import { startRun } from '../clusters/boot.ts';
+import { playDisaster } from '../clusters/disaster.ts';
 import { pathOf } from '../store/files/files-store.ts';
-import { goToStep } from '../store/activity/go-to-step.ts';
-import type { RunToOpen } from '../store/start/read-run.ts';
+import { goToStep } from '../store/commands/go-to-step.ts';
+import type { RunToOpen } from '../clusters/read-run.ts';
 import type { Page } from '../store/page.ts';
-import { runThenTell, runToEnd } from '../store/activity/run-then-explain.ts';
-import { settledStory } from '../store/activity/story-navigation.ts';
+import { runThenTell, runToEnd } from '../store/commands/run-then-explain.ts';
+import { settledStory } from '../store/commands/story-navigation.ts';
 import { lessonLabels } from '../panels/lesson/labels.ts';
 import { uiLabels } from '../labels/ui.ts';
 
@@ -33,7 +33,7 @@ export async function openAddress(page: Page, { run, options }: RunToOpen): Prom
     return openLessonAt(page, lesson, step);
   }
 
-  page.view.setCard('play');
+  page.view.report({ type: 'clusterOpened' });
   if (story !== undefined && story !== 'apply') {
     const disaster = disasters.find(({ id }) => id === story);
     if (disaster === undefined) throw unknown(story, ['apply', ...disasters.map(({ id }) => id)]);

@@ -1,7 +1,7 @@
 // What the picture's title names in Step through.
-import type { Chapter } from '#scene/story/chapters.ts';
-import { chapterKindOf } from '#scene/story/step-kinds.ts';
-import type { StoryStep } from '#scene/story/story.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
+import { chapterKindOf } from '#scene/tell/story/step-kinds.ts';
+import type { StoryStep } from '#scene/tell/story/story.ts';
 
 /**
  * The chapter of the step with this 1-based number. Several can begin at one step, and the steps of two can

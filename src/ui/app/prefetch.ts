@@ -1,7 +1,7 @@
 // Loads the code of the main journey while the page is idle, so that a visit survives a lost
 // connection or a new deployment. `e2e/download.spec.ts` limits its size.
 import type { Page } from '../store/page.ts';
-import { OfflineCopy } from '../store/start/offline.ts';
+import { OfflineCopy } from '../store/offline.ts';
 
 /** The worker's own second download, and the user's first click, come first. */
 const afterLiveMs = 5000;
@@ -11,7 +11,7 @@ const parts = [
   () => import('../panels/story/own-faults.ts'),
   () => import('../panels/editor/Annotator.tsx'),
   () => import('#api/add-ons/add-ons.ts'),
-  () => import('../store/saved/read-saved.ts'),
+  () => import('../storage/read-saved.ts'),
   () => import('../pictures/closeups/CloseUpView.tsx'),
   () => import('../pictures/diagram/LiveDiagram.tsx'),
   () => import('../panels/closeup/CloseUpPanel.tsx'),
@@ -22,6 +22,7 @@ const parts = [
   () => import('../panels/browser/BrowserPanel.tsx'),
   () => import('../panels/story/Problems.tsx'),
   () => import('../panels/story/BreakMenu.tsx'),
+  () => import('../pictures/apps/AppsCanvas.tsx'),
   () => import('../pictures/timeline/TimelinePicture.tsx'),
   () => import('../panels/inspector/InspectorPanel.tsx'),
   () => import('../panels/etcd/EtcdPanel.tsx'),
@@ -30,7 +31,7 @@ const parts = [
   () => import('../panels/share/ShareDialog.tsx'),
   () => import('../panels/share/PostTab.tsx'),
   () => import('./LearnPage.tsx'),
-  () => import('../panels/lesson/lesson-store.ts'),
+  () => import('../panels/lesson/lesson-player.ts'),
   () => import('../panels/lesson/LessonPanel.tsx'),
   () => import('../panels/lesson/steps/Reminder.tsx'),
   () => import('./frame/LessonFrame.tsx'),

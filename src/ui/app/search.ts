@@ -1,5 +1,4 @@
-// Chooses the Ctrl-K results for a query. A cluster may have tens of thousands, so only the best
-// are shown.
+// Chooses the Ctrl-K results for a query. The best come first.
 
 export interface Entry {
   readonly title: string;
@@ -9,8 +8,6 @@ export interface Entry {
   readonly labels?: readonly string[];
   readonly run: () => void;
 }
-
-const maxShown = 40;
 
 /**
  * Every word must be in the title, the description or a label. Exact titles rank first, then titles
@@ -35,5 +32,5 @@ export function findEntries(
     return labels.includes(undefined) ? [] : [{ entry, label: labels[0], rank }];
   });
 
-  return found.toSorted((a, b) => b.rank - a.rank).slice(0, maxShown);
+  return found.toSorted((a, b) => b.rank - a.rank);
 }

@@ -1,9 +1,9 @@
 // Global keyboard shortcuts. They use the physical key (`event.code`), so that they work with a
 // Korean keyboard layout.
-import { changeSpeed, goLive, redo, togglePlay, undo } from '../store/player/controls.ts';
-import { showPanel } from '../store/frame/show-panel.ts';
-import { leaveStory, nextStep, previousStep } from '../store/activity/story-navigation.ts';
+import { changeSpeed, goLive, redo, togglePlay, undo } from '../store/commands/player-controls.ts';
+import { leaveStory, nextStep, previousStep } from '../store/commands/story-navigation.ts';
 import type { Page } from '../store/page.ts';
+import { focusTerminal } from '../store/commands/show-panel.ts';
 
 function isTyping(target: EventTarget | null): boolean {
   return (
@@ -48,8 +48,8 @@ type Action = (page: Page) => void;
 
 /** The keys that mean the same everywhere. */
 const plainKeys: Readonly<Record<string, Action>> = {
-  KeyT: (page) => showPanel(page, 'terminal'),
-  KeyE: (page) => showPanel(page, 'files'),
+  KeyT: (page) => focusTerminal(page),
+  KeyE: (page) => page.view.report({ type: 'fileOpened' }),
   Space: togglePlay,
   Period: ({ session }) => session.control({ control: 'step' }),
   KeyN: ({ session }) => session.control({ control: 'next-moment' }),
@@ -74,8 +74,7 @@ function dismiss(page: Page): void {
   const hasStory = page.story.state.openStory !== undefined;
   if (hasStory && page.view.state.selected === undefined) leaveStory(page);
 
-  page.view.enlarge(undefined);
-  page.view.select(undefined);
+  page.view.report({ type: 'escaped' });
   page.view.chooseMachines([]);
 }
 

@@ -1,28 +1,30 @@
 // Starts the regular page: opens the first cluster and adds the window listeners. Embeds and pages
 // for real clusters have their own startup code in their own folders.
 import { say } from '../i18n/say.ts';
-import { shop, startsEmpty } from '../store/start/first-visit.ts';
+import { shop, startsEmpty } from '../clusters/first-visit.ts';
 import { importCluster } from '../panels/clusters/cluster-file.ts';
-import { linkedRun, openingRun } from '../store/start/opening.ts';
-import { OfflineCopy } from '../store/start/offline.ts';
-import { pauseWhenUnattended, restDotsWhenUntouched } from '../store/player/unattended.ts';
-import { followSlowMotion } from '../store/player/controls.ts';
-import { startRun } from '../store/start/boot.ts';
-import { hasCoreToSpare, showFirstScene, showOpening } from '../store/start/first-scene.ts';
-import { startAutosave } from '../store/saved/autosave.ts';
-import { openCluster } from '../store/saved/open-cluster.ts';
-import { loadSchemas } from '../store/saved/database.ts';
+import { linkedRun, openingRun } from '../clusters/opening.ts';
+import { OfflineCopy } from '../store/offline.ts';
+import { pauseWhenUnattended, restDotsWhenUntouched } from '../store/commands/unattended.ts';
+import { startRun } from '../clusters/boot.ts';
+import { hasCoreToSpare, showFirstScene, showOpening } from '../clusters/first-scene.ts';
+import { startAutosave } from '../clusters/autosave.ts';
+import { openCluster } from '../clusters/open-cluster.ts';
+import { loadSchemas } from '../storage/database.ts';
 import { followLessonLink } from '../panels/lesson/follow-links.ts';
 import { AddressBar } from './address-bar.ts';
 import { followNotes } from './notes-address.ts';
-import { examMark } from '../store/lesson/lesson-state.ts';
+import { examMark } from '../store/lesson/lesson-store.ts';
 import type { Page } from '../store/page.ts';
 import { rememberTabs } from './remember-tabs.ts';
-import { followActivity } from '../store/activity/follow-activity.ts';
 import { FocusKeeper } from './keep-focus.ts';
 import { prefetchWhenIdle } from './prefetch.ts';
 import { deskLabels } from '../labels/desk.ts';
 import { retryFailedStyles } from '../design/load-error.ts';
+import { gradeWhenDue } from './grade-when-due.ts';
+import { followSlowMotion } from '../store/reactions/slow-motion.ts';
+import { stored } from '../storage/registry.ts';
+import type { ClusterTarget } from '../storage/saved-cluster.ts';
 
 /**
  * Resolves once the first run has been requested, so that no user action can come first. `texts`
@@ -42,19 +44,19 @@ export function startPage(page: Page, texts: Promise<void>): Promise<void> {
   };
 
   page.errors.catch(bar.arrive(followLink));
-  addEventListener('popstate', ({ state }) =>
+  window.addEventListener('popstate', ({ state }) =>
     page.errors.catch(bar.arrive(() => goToEntry(page, state))),
   );
   rememberTabs(page, isReload());
-  followActivity(page);
   pauseWhenUnattended(page);
   restDotsWhenUntouched(page);
   followSlowMotion(page);
+  gradeWhenDue(page);
   page.part(FocusKeeper);
   page.apiProxy.join();
   openDroppedFiles(page);
-  showHandedInReport(page);
-  addEventListener('storage', ({ key }) => page.lesson.storageChanged(key));
+  page.errors.catch(showHandedInReport(page));
+  window.addEventListener('storage', ({ key }) => page.storage.changedElsewhere(key));
   page.errors.catch(page.part(OfflineCopy).resume());
   page.errors.catch(prefetchWhenIdle(page));
   return started;
@@ -99,7 +101,7 @@ async function goToEntry(page: Page, state: unknown): Promise<void> {
   if (drill?.source !== 'notes') return openEntry(page, state);
 
   // A drill that is over returns to its notes.
-  const { openDrill } = await import('../panels/lesson/lesson-store.ts');
+  const { openDrill } = await import('../panels/lesson/lesson-player.ts');
   openDrill(page, { ...drill, at: drill.steps.length });
 }
 
@@ -107,7 +109,7 @@ async function openEntry(page: Page, state: unknown): Promise<void> {
   const place = page.part(AddressBar).placeInVisit;
   if (place !== undefined && page.lesson.state.phase === 'list') {
     const { openCourse, openNotes, returnToWorkspace } =
-      await import('../panels/lesson/lesson-store.ts');
+      await import('../panels/lesson/lesson-player.ts');
     if (place === 'cluster') return returnToWorkspace(page);
 
     const id = new URLSearchParams(location.search).get('notes');
@@ -117,7 +119,7 @@ async function openEntry(page: Page, state: unknown): Promise<void> {
   const { hash } = location;
   // A manifest in the URL is read only when the page loads.
   if (state === null && hash.startsWith('#yaml=')) return location.reload();
-  showHandedInReport(page);
+  await showHandedInReport(page);
   if (await followLessonLink(page, hash)) return;
 
   const entry = (await loadSchemas()).readEntry(state);
@@ -126,8 +128,8 @@ async function openEntry(page: Page, state: unknown): Promise<void> {
   // A link that cannot be opened leaves the cluster as it is.
   if (linked === undefined && (target === undefined || target === page.saver.sourceRecord)) return;
   if (page.lesson.state.phase !== 'list') {
-    (await import('../panels/lesson/lesson-store.ts')).leaveLesson(page, false);
-    page.view.setCard('play');
+    (await import('../panels/lesson/lesson-player.ts')).leaveLesson(page, false);
+    page.view.report({ type: 'clusterOpened' });
   }
 
   if (linked !== undefined) startRun(page, linked.run, linked.options);
@@ -199,11 +201,21 @@ async function returnToWork(
     const purpose = isRecalled ? recalled.purpose : 'own';
     if (await openCluster(page, saved, purpose, { ...options, mayBeForeign: !isRecalled }))
       return true;
-    if (isRecalled) return false;
+    if (isRecalled) return openLastInstead(page, saved);
   }
 
   if (recalled?.isThisTabs !== true && (await returnToLesson(page))) return true;
-  return recalled !== undefined && openCluster(page, recalled.target, recalled.purpose, options);
+  if (recalled === undefined) return false;
+
+  const isOpen = await openCluster(page, recalled.target, recalled.purpose, options);
+  return isOpen || openLastInstead(page, recalled.target);
+}
+
+/** If this tab's cluster can't be opened, it shows what a new tab would. */
+async function openLastInstead(page: Page, failed: ClusterTarget): Promise<boolean> {
+  const last = page.storage.read(stored.lastCluster);
+  if (last === undefined || last === failed) return false;
+  return openCluster(page, last, 'own', { skipsIdleTail: true });
 }
 
 async function returnToLesson(page: Page): Promise<boolean> {
@@ -211,8 +223,8 @@ async function returnToLesson(page: Page): Promise<boolean> {
   if (current === '' || page.address.notes !== undefined || page.saver.isPracticeSuspect)
     return false;
   if (current === examMark)
-    return (await import('../panels/lesson/practice/exam-store.ts')).continueExam(page);
-  return (await import('../panels/lesson/lesson-store.ts')).continueAfterReload(page);
+    return (await import('../panels/lesson/practice/take-exam.ts')).continueExam(page);
+  return (await import('../panels/lesson/lesson-player.ts')).continueAfterReload(page);
 }
 
 /**
@@ -220,14 +232,21 @@ async function returnToLesson(page: Page): Promise<boolean> {
  * goes to "Clusters", a Markdown file opens as a tutorial, and other files go to the laptop.
  */
 function openDroppedFiles(page: Page): void {
-  addEventListener('dragover', (event) => {
+  window.addEventListener('dragover', (event) => {
     if (event.dataTransfer?.types.includes('Files') === true) event.preventDefault();
   });
-  addEventListener('drop', (event) => {
+  window.addEventListener('drop', (event) => {
     const dropped = [...(event.dataTransfer?.files ?? [])];
     const [file] = dropped;
     if (file === undefined) return;
     event.preventDefault();
+    // Learners' reports must not end up in the teacher's cluster, and so in their next link.
+    if (page.view.state.dialog === 'class')
+      return page.errors.catch(
+        import('../panels/class/collect.ts').then(({ collectFiles }) =>
+          collectFiles(page, dropped),
+        ),
+      );
     if (dropped.length === 1 && file.type.startsWith('image/'))
       return page.errors.catch(
         import('../panels/share/open-picture.ts').then(({ openPicture }) =>
@@ -262,6 +281,10 @@ async function openTutorial(file: File): Promise<void> {
   location.assign(`?tutorial#markdown=${encodeURIComponent(await file.text())}`);
 }
 
-function showHandedInReport(page: Page): void {
-  if (location.hash.startsWith('#report=')) page.view.openDialog('class');
+async function showHandedInReport(page: Page): Promise<void> {
+  const { hash } = location;
+  if (!hash.startsWith('#report=')) return;
+
+  page.view.openDialog('class');
+  (await import('../panels/class/collect.ts')).collectReports(page, hash);
 }

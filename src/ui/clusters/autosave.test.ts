@@ -1,10 +1,10 @@
 // Tests how the page requests persistent storage.
-import { settle } from './testing/browser.ts';
+import { settle } from '../storage/testing/browser.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { newRun } from '#session/run/opening.ts';
-import { fakePage } from '../testing/fake-page.ts';
+import { fakePage } from '../store/testing/fake-page.ts';
 import { startAutosave } from './autosave.ts';
-import { database } from './database.ts';
+import { database } from '../storage/database.ts';
 
 afterEach(async () => {
   vi.unstubAllGlobals();

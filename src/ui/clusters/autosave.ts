@@ -1,14 +1,14 @@
 // Reports this tab's events to the saver.
 import { offerCopy } from './copy-offer.ts';
 import { takeSnapshot } from './snapshot.ts';
-import type { Page } from '../page.ts';
+import type { Page } from '../store/page.ts';
 
 const everyMs = 4000;
 
 /** Call once, after `saver.findLastCluster`. */
 export function startAutosave(page: Page): void {
-  page.session.onRestart((run, { nowMs, leftOut }) => {
-    page.saver.runRestarted(run, nowMs, leftOut?.length);
+  page.session.onRestart((run, { nowMs, leftOut, forks }) => {
+    page.saver.runRestarted(run, nowMs, leftOut?.length, forks);
     if (leftOut !== undefined) page.errors.catch(offerCopy(page, 'differs'));
   });
   page.session.onDifference(() => {
@@ -38,12 +38,16 @@ export function startAutosave(page: Page): void {
   });
 
   // Request persistent storage, or the browser may evict the records when its disk fills up.
-  // Firefox prompts the user, so wait until there is a record.
-  const hasWork = page.saver.waitFor(({ recordId }) => recordId !== undefined);
+  // Firefox prompts the user, so wait until there is something to lose.
+  const hasWork = Promise.race([
+    page.saver.waitFor(({ recordId }) => recordId !== undefined),
+    page.lesson.waitFor(({ progress }) => progress.done.length > 0),
+  ]);
   hasWork.then(() => navigator.storage.persist()).catch(() => undefined);
   setInterval(() => {
     page.errors.catch(savePosition(page));
     page.saver.retryWrites();
+    page.storage.retry();
     page.errors.catch(takeSnapshot(page));
   }, everyMs);
 
@@ -61,7 +65,7 @@ export function startAutosave(page: Page): void {
     location.reload();
   });
   addEventListener('beforeunload', (event) => {
-    if (page.saver.state.unsaved.size > 0) event.preventDefault();
+    if (page.saver.state.unsaved.size > 0 || page.storage.hasUnsavedWork) event.preventDefault();
   });
 }
 

@@ -3,13 +3,13 @@
 import type { PresetName, Run } from '#actions/run.ts';
 import { newRun, openingMs } from '#session/run/opening.ts';
 import type { Landmark } from '#session/protocol.ts';
-import { isWide } from '../../design/wide.ts';
-import { sendSlowMotion } from '../player/controls.ts';
-import type { LinkSource } from '../frame/notices.ts';
-import type { ClusterPurpose } from '../saved/cluster-saver.ts';
-import type { SavedAttempt } from '../saved/saved-cluster.ts';
+import { isWide } from '../design/wide.ts';
+import type { LinkSource } from '../store/base/notice-store.ts';
+import type { ClusterPurpose } from '../store/saver/cluster-saver.ts';
+import type { SavedAttempt } from '../storage/saved-cluster.ts';
 import { previewReplay } from './first-scene.ts';
-import type { Page } from '../page.ts';
+import type { Page } from '../store/page.ts';
+import { sendSlowMotion } from '../store/reactions/slow-motion.ts';
 
 export interface StartOptions {
   /** The virtual time to open at. Defaults to the last input, or else the preset's opening time. */
@@ -43,7 +43,8 @@ export function startRun(
 ): void {
   const untilMs = options.untilMs ?? run.inputs.at(-1)?.atMs ?? openingMs(run.preset, run.nodes);
   // Lessons and built-in disasters start on the Machines picture.
-  if (purpose !== 'own') page.apps.showPicture(page.apps.pinnedPicture ?? 'machines');
+  if (purpose !== 'own')
+    page.view.report({ type: 'pictureChosen', picture: page.view.pinnedPicture ?? 'machines' });
   page.terminal.resetTabs();
   page.saver.begin({ run, atMs: untilMs, landmark: options.landmark }, purpose, {
     address: options.address ?? options.link?.hash,
@@ -72,6 +73,7 @@ export function playRun(
       speed: options.speed ?? 1,
     }),
     landmark: options.landmark,
+    forks: page.saver.state.lineage.forks,
     keepsSpare:
       isWide() &&
       page.can.keepSpareWorld &&

@@ -1,8 +1,8 @@
 // Offers to continue from a saved cluster's latest objects and files when its replay is slow,
 // differs or fails.
-import { database } from './database.ts';
-import type { CopyOffer } from '../frame/notices.ts';
-import type { Page } from '../page.ts';
+import { database } from '../storage/database.ts';
+import type { CopyOffer } from '../store/base/notice-store.ts';
+import type { Page } from '../store/page.ts';
 
 /** Does nothing unless the displayed cluster came from a record. */
 export async function offerCopy(page: Page, why: CopyOffer['why']): Promise<void> {

@@ -1,14 +1,14 @@
 // Starts a predefined disaster: replays its cluster to just before the fault, injects the fault and
 // opens its story. The user can return to their own cluster afterward.
-import type { Disaster } from '#scene/story/disasters.ts';
+import type { Disaster } from '#scene/tell/story/disasters.ts';
 import { startRun } from './boot.ts';
-import { tell } from '../activity/story-navigation.ts';
-import type { Page } from '../page.ts';
+import { tell } from '../store/commands/story-navigation.ts';
+import type { Page } from '../store/page.ts';
 
 /** Like `playDisaster`, but also closes the dialog and the course. */
 export async function startDisaster(page: Page, disaster: Disaster): Promise<void> {
   page.view.closeDialog();
-  page.view.setCard('play');
+  page.view.report({ type: 'clusterOpened' });
   await playDisaster(page, disaster);
 }
 

@@ -3,15 +3,15 @@
 // then.
 import { openingMs, type Opening } from '#session/run/opening.ts';
 import type { Run } from '#actions/run.ts';
-import type { Page } from '../page.ts';
+import type { Page } from '../store/page.ts';
 
 const presets = import.meta.glob<Opening>(
-  ['../../generated/openings/*.json', '!../../generated/openings/shop.json'],
+  ['../generated/openings/*.json', '!../generated/openings/shop.json'],
   { import: 'default' },
 );
 
 /** Undefined if the build hasn't recorded that cluster. */
-export const loadOpening = (name: string) => presets[`../../generated/openings/${name}.json`]?.();
+export const loadOpening = (name: string) => presets[`../generated/openings/${name}.json`]?.();
 
 /** Paints a recorded cluster. Does nothing once a run has started. */
 export function showOpening(

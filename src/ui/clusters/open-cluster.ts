@@ -1,15 +1,15 @@
 // Restores a saved cluster. Its last picture and its files appear immediately, and the replay
 // follows. After a crash, the user chooses how to continue.
-import { say } from '../../i18n/say.ts';
-import { playRun, type StartOptions } from '../start/boot.ts';
-import { previewReplay } from '../start/first-scene.ts';
+import { say } from '../i18n/say.ts';
+import { playRun, type StartOptions } from './boot.ts';
+import { previewReplay } from './first-scene.ts';
 import { offerCopy } from './copy-offer.ts';
-import type { SaverState, ClusterPurpose } from './cluster-saver.ts';
-import type { RunPosition, ClusterTarget, Snapshot } from './saved-cluster.ts';
-import { database } from './database.ts';
+import type { SaverState, ClusterPurpose } from '../store/saver/cluster-saver.ts';
+import type { RunPosition, ClusterTarget, Snapshot } from '../storage/saved-cluster.ts';
+import { database } from '../storage/database.ts';
 import { sceneOf, showsUndoneInput } from './snapshot.ts';
-import type { Page } from '../page.ts';
-import { clustersLabels } from '../../labels/clusters.ts';
+import type { Page } from '../store/page.ts';
+import { clustersLabels } from '../labels/clusters.ts';
 
 /** Replaying a run of this length takes a few seconds. */
 const longRunMs = 20 * 60_000;
@@ -45,11 +45,11 @@ export async function openCluster(
   const { isElsewhere, crashedLastTime } = opened;
   const place =
     skipsIdleTail && crashedLastTime !== true ? leaveOutIdleTail(page, opened.place) : opened.place;
-  page.view.setCard('play');
+  page.view.report({ type: 'clusterOpened' });
   page.terminal.resetTabs();
   if (isElsewhere === true) page.notices.showNews(say(clustersLabels.elsewhere()));
   if (snapshot?.picture !== undefined && page.address.view === undefined)
-    page.apps.showPicture(snapshot.picture);
+    page.view.report({ type: 'pictureChosen', picture: snapshot.picture });
   showSnapshot(
     page,
     place,

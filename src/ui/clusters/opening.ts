@@ -2,7 +2,7 @@
 import { maxPageNodes, newRun } from '#session/run/opening.ts';
 import { presetNames } from '#actions/run.ts';
 import type { RunToOpen } from './read-run.ts';
-import type { Page } from '../page.ts';
+import type { Page } from '../store/page.ts';
 
 /**
  * Parses the run in a `#run=` fragment with `readRun`, which is loaded on demand. Undefined for any

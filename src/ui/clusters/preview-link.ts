@@ -3,7 +3,7 @@ import type { Run } from '#actions/run.ts';
 import { openingMs, type Opening } from '#session/run/opening.ts';
 import { loadOpening, nearlyDoneMs } from './first-scene.ts';
 import { isShop, shop } from './first-visit.ts';
-import type { Page } from '../page.ts';
+import type { Page } from '../store/page.ts';
 
 /** Draws only on a blank page. `previewReplay` takes over once the worker has got that far. */
 export async function previewLink(page: Page, run: Run, untilMs: number): Promise<void> {

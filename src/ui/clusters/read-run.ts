@@ -1,13 +1,13 @@
 // Opens a shared link. The run is replayed up to the link's time and pauses there. An invalid link
 // shows an error.
-import { findSentence, verbatim } from '#actions/text.ts';
+import { findSentence, verbatim } from '#text/text.ts';
 import { decodeLink, trimLink, type LinkProblem } from '#session/links/link.ts';
 import type { Run } from '#actions/run.ts';
-import { say } from '../../i18n/say.ts';
+import { say } from '../i18n/say.ts';
 import type { StartOptions } from './boot.ts';
 import { previewLink } from './preview-link.ts';
-import type { Page } from '../page.ts';
-import { panelsLabels } from '../../labels/panels.ts';
+import type { Page } from '../store/page.ts';
+import { panelsLabels } from '../labels/panels.ts';
 
 export interface RunToOpen {
   readonly run: Run;
@@ -40,7 +40,7 @@ export async function readRun(
   // An embed has its own size, and a language specified in the URL overrides the link's.
   if (language !== undefined && !page.address.namesLanguage)
     await page.settings.setLanguage(language).catch((error) => page.errors.report(error));
-  if (page.address.view === undefined) page.apps.showPicture(view);
+  if (page.address.view === undefined) page.view.report({ type: 'pictureChosen', picture: view });
 
   const untilMs = momentMs ?? run.inputs.at(-1)?.atMs ?? 0;
   // In a post, the cluster that the run began with would pass for the author's.

@@ -1,9 +1,10 @@
 // Saves a snapshot of this tab's cluster. It gives "Clusters" a thumbnail, the page a picture to
 // show during the replay, and the user a copy to continue from.
 import type { Run } from '#actions/run.ts';
-import type { Snapshot } from './saved-cluster.ts';
-import { isSystem } from '../picture/system-pods.ts';
-import type { Page } from '../page.ts';
+import type { Snapshot } from '../storage/saved-cluster.ts';
+import { isBuiltIn } from '#scene/model/subject.ts';
+import { rankScene } from '../store/mirror/scene-store.ts';
+import type { Page } from '../store/page.ts';
 
 /** The page script's file name contains a hash of its contents. */
 const build = import.meta.url;
@@ -30,8 +31,8 @@ export async function takeSnapshot(page: Page): Promise<void> {
   const isLatest = page.saver.isPlaceShown && !past && endMs >= (page.saver.place?.atMs ?? 0);
   if (id === undefined || !isLatest || phase !== 'live') return;
 
-  const { picture, spaces, disks, rates, dropped, problems, sites, additions, health } =
-    page.apps.state;
+  const { picture } = page.view.state;
+  const { spaces, disks, rates, dropped, problems, sites, additions, health } = page.apps.state;
   const drawn = outline(page);
   const input = page.saver.place?.run.inputs[inputs - 1];
   const lastInput = input && { index: inputs - 1, atMs: input.atMs };
@@ -56,14 +57,19 @@ export async function takeSnapshot(page: Page): Promise<void> {
 }
 
 function outline(page: Page): Pick<Snapshot, 'workloads' | 'thumbnail'> {
-  const { machines, podsByNode, objects } = page.scene.state;
+  const { machines, podsByNode, objects, pods } = page.scene.state;
   const podsOn = (node: string) =>
-    (podsByNode.get(node) ?? []).filter((pod) => !isSystem(pod)).slice(0, most.pods);
+    (podsByNode.get(node) ?? []).filter((pod) => !isBuiltIn(pod)).slice(0, most.pods);
   const nodes = [...machines.values()]
     .filter(({ role }) => role === 'master' || role === 'worker')
     .slice(0, most.machines);
-  const workloads = [...objects.values()].filter(
-    (each) => each.wantedPods !== undefined && each.owner === null && !isSystem(each),
+  const { isBackgroundDemo } = rankScene(page.scene.state);
+  const workloads = [...objects.values(), ...pods.values()].filter(
+    (each) =>
+      (each.table === 'pod' || each.image !== undefined) &&
+      each.owner === null &&
+      !isBuiltIn(each) &&
+      !isBackgroundDemo(each),
   );
 
   return {

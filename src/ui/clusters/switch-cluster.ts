@@ -2,15 +2,15 @@
 import type { Run } from '#actions/run.ts';
 import { loadCopy } from '#session/copies/load-copy.ts';
 import type { OwnCopy } from '#session/copies/own-copy.ts';
-import { say } from '../../i18n/say.ts';
+import { say } from '../i18n/say.ts';
 import { startRun } from './boot.ts';
-import type { Page } from '../page.ts';
-import { pageLabels } from '../../labels/page.ts';
+import type { Page } from '../store/page.ts';
+import { pageLabels } from '../labels/page.ts';
 
 /** Starts `run`. If the displayed cluster has a record, shows a notice that it's saved. */
 export function switchCluster(page: Page, run: Run): void {
   if (page.saver.state.recordId !== undefined) {
-    page.view.setCard('play');
+    page.view.report({ type: 'clusterOpened' });
     page.notices.showNews(say(pageLabels['top.kept']()));
   }
 
@@ -21,13 +21,14 @@ export function switchCluster(page: Page, run: Run): void {
 export function openCopy(page: Page, copy: OwnCopy): void {
   const { run, momentMs } = loadCopy(copy);
   const texts = page.drafts.state;
-  page.view.setCard('play');
+  page.view.report({ type: 'clusterOpened' });
   startRun(page, run, { untilMs: momentMs });
+  page.saver.noteCopy();
   // Carry over the editor's text, which also gives the copy its own record.
   page.drafts.replace({ ...texts });
   page.notices.showNews(say(pageLabels['copy.opened']()));
   if (copy.withoutData.length > 0)
     page.notices.showProblem(
-      say(pageLabels['copy.withoutData']({ names: copy.withoutData.slice(0, 5).join(', ') })),
+      say(pageLabels['copy.withoutData']({ names: copy.withoutData.join(', ') })),
     );
 }

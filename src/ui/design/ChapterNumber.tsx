@@ -1,5 +1,5 @@
 // A chapter's number, which looks the same in Activity and on the map.
-import type { Chapter } from '#scene/story/chapters.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
 import css from './chapter-number.module.css';
 
 export const ChapterNumber = ({ chapter }: { readonly chapter: Chapter }) => (

@@ -1,5 +1,5 @@
 // Distinguishes a script that failed to download from one that has a bug, and finds out why.
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 
 /**
  * The error messages of Chromium, Firefox and Safari for a failed `import()`, and Vite's for a

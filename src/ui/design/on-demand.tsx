@@ -34,5 +34,8 @@ export function onDemand<Props extends object>(
     loadOnce().catch(() => undefined);
   };
 
+  /** Like `preload`, for a caller that must show the component without a blank frame. */
+  OnDemand.whenLoaded = (): Promise<unknown> => loadOnce().catch(() => undefined);
+
   return OnDemand;
 }

@@ -1,6 +1,6 @@
 // Keeps an editor or a terminal, which have their own use for Tab, from trapping the focus.
 import { useState, type HTMLAttributes } from 'react';
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 
 export const tabHint = defineText('keys.leave', 'Esc, then Tab moves the focus out.');
 

@@ -2,8 +2,8 @@
 import { useId, useMemo, useRef } from 'react';
 import { ImageDown } from 'lucide-react';
 import { useStore } from 'zustand';
-import { defineTexts } from '#actions/text.ts';
-import type { CloseUp } from '#scene/closeups/close-up.ts';
+import { defineTexts } from '#text/text.ts';
+import type { CloseUp } from '#scene/model/closeups/close-up.ts';
 import { Button } from '../design/Button.tsx';
 import { Marked } from '../design/Marked.tsx';
 import { useSay } from '../i18n/say.ts';
@@ -77,7 +77,7 @@ function SettingView({ player, setting }: Props & { readonly setting: Setting })
   return (
     <span className={css.setting} data-setting={name}>
       {label}
-      <span className={css.stepper}>
+      <span className={css.stepper} data-repeats>
         {step(-1)}
         <output aria-label={label}>{value}</output>
         {step(1)}

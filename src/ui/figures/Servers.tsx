@@ -1,9 +1,9 @@
 // The picture of the `healing` figure: an app's copies on their servers. It's for a reader who knows
 // no Kubernetes terms yet, so it names no pod, node or controller.
 import { useState } from 'react';
-import { defineTexts } from '#actions/text.ts';
-import type { LoopModel } from '#scene/closeups/control-plane/loop.ts';
-import type { PodTile } from '#scene/closeups/pod-tile.ts';
+import { defineTexts } from '#text/text.ts';
+import type { LoopModel } from '#scene/model/closeups/control-plane/loop.ts';
+import type { PodTile } from '#scene/model/closeups/pod-tile.ts';
 import { useSay } from '../i18n/say.ts';
 import { HostContext, type CloseUpHost } from '../pictures/closeups/context.ts';
 import { PodChip } from '../pictures/closeups/parts.tsx';

@@ -1,5 +1,5 @@
 // Figures about what an application depends on: the network, permissions and configuration.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Figure } from './figure.ts';
 import { deployment, nginx, pod, range, refTo, send, service, shell } from './manifests.ts';
 

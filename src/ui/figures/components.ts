@@ -2,7 +2,7 @@
 // and sees what no longer works. It's drawn by the live map, in `app/embed/ComponentsFigure.tsx`.
 import type { Command } from '#actions/command.ts';
 import type { PresetName, Run } from '#actions/run.ts';
-import type { ProcessRecord } from '#scene/history/records.ts';
+import type { ProcessRecord } from '#scene/record/records.ts';
 import { newRun, openingMs } from '#session/run/opening.ts';
 import { deployment, send, service, visitors } from './manifests.ts';
 

@@ -1,8 +1,8 @@
 // Figures about the control plane: a request, a write, an election, a lease, a control loop and
 // scheduling.
 import type { Command } from '#actions/command.ts';
-import { defineTexts } from '#actions/text.ts';
-import type { LeaseModel } from '#scene/closeups/control-plane/lease.ts';
+import { defineTexts } from '#text/text.ts';
+import type { LeaseModel } from '#scene/model/closeups/control-plane/lease.ts';
 import type { Act, Figure, FigureState } from './figure.ts';
 import {
   deployment,

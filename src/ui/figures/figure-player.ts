@@ -3,8 +3,8 @@
 import { createStore } from 'zustand/vanilla';
 import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
-import type { Sentence } from '#actions/text.ts';
-import type { CloseUp } from '#scene/closeups/close-up.ts';
+import type { Sentence } from '#text/text.ts';
+import type { CloseUp } from '#scene/model/closeups/close-up.ts';
 import type { Frame, ShownStory, TerminalOutput } from '#session/protocol.ts';
 import { SessionConnection, type CommandReply, type SessionEvent } from '#session/connection.ts';
 import type { SessionPort } from '../store/connection/watched-port.ts';

@@ -2,9 +2,9 @@
 // issues commands. Everything that the reader then sees comes from the simulation.
 import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
-import type { Sentence } from '#actions/text.ts';
-import type { CloseUp, Subject } from '#scene/closeups/close-up.ts';
-import type { PodTile } from '#scene/closeups/pod-tile.ts';
+import type { Sentence } from '#text/text.ts';
+import type { CloseUp, Subject } from '#scene/model/closeups/close-up.ts';
+import type { PodTile } from '#scene/model/closeups/pod-tile.ts';
 import { newRun, openingMs } from '#session/run/opening.ts';
 import type { Manifest } from './manifests.ts';
 import type { SettingName } from './setting-names.ts';

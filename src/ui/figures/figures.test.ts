@@ -1,7 +1,7 @@
 // Exercises every control of every figure against the real simulation, and reads the close-up.
 import { describe, expect, test } from 'vitest';
-import type { CloseUp } from '#scene/closeups/close-up.ts';
-import type { PodTile } from '#scene/closeups/pod-tile.ts';
+import type { CloseUp } from '#scene/model/closeups/close-up.ts';
+import type { PodTile } from '#scene/model/closeups/pod-tile.ts';
 import type { CloseUpOf, FigureName } from './figure-names.ts';
 import { LiveRun } from '#session/run/live-run.ts';
 import { openCluster } from '#session/run/open-cluster.ts';

@@ -1,11 +1,12 @@
 // The entry point of `figure.html`: one figure, without the map or the page's stores.
 import '../design/base.css';
 import { createRoot } from 'react-dom/client';
-import { languageOf } from '#actions/languages.ts';
-import type { CloseUp } from '#scene/closeups/close-up.ts';
+import { languageOf } from '#text/languages.ts';
+import type { CloseUp } from '#scene/model/closeups/close-up.ts';
+import { ignoreRepeatedGestures } from '../design/one-action.ts';
 import recorded from '../generated/figures.json';
 import { startTexts } from '../i18n/i18n.ts';
-import type { SceneEvent } from '../store/embed/embed-messages.ts';
+import type { SceneEvent } from '../store/address/embed-messages.ts';
 import { workerPort } from '../store/connection/worker-port.ts';
 import { firstState } from './figure.ts';
 import { FigurePlayer } from './figure-player.ts';
@@ -97,6 +98,7 @@ async function show(root: HTMLElement): Promise<void> {
     post({ event: 'error', message });
   };
 
+  ignoreRepeatedGestures(window);
   reportHeight(root);
   addEventListener('message', ({ source, data }) => {
     if (source === parent && data?.command === 'theme')

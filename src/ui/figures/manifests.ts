@@ -1,7 +1,7 @@
 // The objects and commands that figures are built from.
 import type { Command } from '#actions/command.ts';
 import type { Container, PodSpec } from '#api/generated/core-v1.ts';
-import { refOf } from '#scene/view/catalog.ts';
+import { refOf } from '#scene/model/catalog.ts';
 
 type Labels = Readonly<Record<string, string>>;
 

@@ -1,6 +1,6 @@
 // Parses the YAML that an author passes to a figure. Only such figures load this file.
 import * as v from 'valibot';
-import { parseYaml, splitDocuments } from '#api/yaml/parse-yaml.ts';
+import { parseYaml, splitDocuments } from '#lang/yaml/parse-yaml.ts';
 import type { Manifest } from './manifests.ts';
 
 const manifestSchema = v.looseObject({

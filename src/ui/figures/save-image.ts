@@ -1,5 +1,4 @@
-// Saves a figure's picture as a PNG file. Like the pictures from Share, it contains the run.
-import { encodeLink } from '#session/links/encode-link.ts';
+// Saves a figure's picture as a PNG file.
 import { download } from '../design/download.ts';
 import { encodePicture } from '../pictures/image/encode.ts';
 import { hexColor, traceShapes } from '../pictures/image/trace.ts';
@@ -16,6 +15,6 @@ export async function saveImage(player: FigurePlayer, picture: Element): Promise
     background: hexColor(getComputedStyle(picture).getPropertyValue('--raised')),
     frames: [{ shapes: traceShapes(picture), durationMs: 0 }],
   };
-  const file = await encodePicture(film, 'png', encodeLink(player.moment));
+  const file = await encodePicture(film, 'png');
   download(new File([file], `${title}.png`, { type: file.type }));
 }

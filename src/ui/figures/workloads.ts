@@ -1,7 +1,7 @@
 // Figures about pods and related objects: pod startup and lifecycle, Services, labels, a lost node,
 // a rollout, scaling and volumes.
 import type { Command } from '#actions/command.ts';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { metrics } from '#api/add-ons/metrics.ts';
 import type { Container, PodSpec, PodTemplateSpec } from '#api/generated/core-v1.ts';
 import type { Figure, FigureState } from './figure.ts';

@@ -4,24 +4,24 @@ import '../design/base.css';
 import '../design/fonts.ts';
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import type { CloseUp } from '#scene/closeups/close-up.ts';
-import { noFocus } from '#scene/map/focus.ts';
+import type { CloseUp } from '#scene/model/closeups/close-up.ts';
+import { noFocus } from '#scene/draw/map/focus.ts';
 import { openingMs, shopRun } from '#session/run/opening.ts';
-import { languageOf, languages } from '#actions/languages.ts';
+import { languageOf, languages } from '#text/languages.ts';
 import recorded from '../generated/figures.json';
 import { changeLanguage, startTexts } from '../i18n/i18n.ts';
 import CloseUpView from '../pictures/closeups/CloseUpView.tsx';
 import { InspectorPanel } from '../panels/inspector/InspectorPanel.tsx';
 import { Picture } from '../pictures/Picture.tsx';
-import { pictures } from '../store/picture/apps-store.ts';
-import { playRun } from '../store/start/boot.ts';
+import { playRun } from '../clusters/boot.ts';
 import { Page } from '../store/page.ts';
-import { nextStep, settledStory } from '../store/activity/story-navigation.ts';
-import { PageContext } from '../store/use-page.ts';
+import { nextStep, settledStory } from '../store/commands/story-navigation.ts';
+import { PageContext } from '../store/hooks/use-page.ts';
 import { workerPort } from '../store/connection/worker-port.ts';
 import { closeUpCommands, diagramSelections, pictureStates, type PictureState } from './states.ts';
 import { markupOf, svgDocument } from '../pictures/image/film.ts';
 import { hexColor, traceShapes } from '../pictures/image/trace.ts';
+import { pictures } from '../store/workspace/workspace.ts';
 
 /** Only a lesson shows this one, so no story can provide its model. */
 const shutdown = {
@@ -113,7 +113,11 @@ async function contentOf({ show, view }: Options): Promise<ReactNode> {
   if (state === undefined) return <CloseUpView model={models[show] ?? (await findInStory(show))} />;
 
   await play(state);
-  page.apps.showPicture(view === 'apps' || view === 'timeline' ? view : 'machines');
+  page.view.report({
+    type: 'pictureChosen',
+    picture: view === 'apps' || view === 'timeline' ? view : 'machines',
+  });
+
   return <Picture />;
 }
 

@@ -1,9 +1,9 @@
 // What the gallery can show. A picture is the result of real commands, so it can't go out of date.
 import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
-import type { CloseUp } from '#scene/closeups/close-up.ts';
-import { controlPlaneId, layerNames, rowId, type Focus } from '#scene/map/focus.ts';
-import type { DiagramName } from '#scene/overview/model.ts';
+import type { CloseUp } from '#scene/model/closeups/close-up.ts';
+import { controlPlaneId, layerNames, rowId, type Focus } from '#scene/draw/map/focus.ts';
+import type { DiagramName } from '#scene/draw/overview/model.ts';
 import { newRun } from '#session/run/opening.ts';
 import type { FigureName } from '../figures/figure-names.ts';
 

@@ -2,7 +2,7 @@
 // that (`jsx-runtime.ts`). The stores keep the user's work.
 import { Fragment, useLayoutEffect, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
-import { languageNames } from '#actions/languages.ts';
+import { languageNames } from '#text/languages.ts';
 import { setWrapsText } from './jsx-runtime.ts';
 
 /** A translator adds `font` elements, which we never use, or names a language that we don't have. */

@@ -1,6 +1,7 @@
 // Formats numbers for display. Times are virtual, in minutes, seconds and milliseconds.
-import { formatText } from '#actions/formats.ts';
-import { defineTexts } from '#actions/text.ts';
+import { formatText } from '#text/formats.ts';
+import { defineTexts } from '#text/text.ts';
+import { currentLanguage } from './set-up.ts';
 
 const units = defineTexts('unit', {
   seconds: '{{value}} s',
@@ -46,6 +47,12 @@ export function timeLeft(ms: number, language = document.documentElement.lang): 
   const seconds = Math.ceil(ms / 1000);
   if (seconds >= 60) return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
   return withUnit(seconds, 'seconds', language);
+}
+
+/** A real time, in the page's language and the user's time zone. */
+export function dateAndTime(ms: number): string {
+  const style = { dateStyle: 'medium', timeStyle: 'short' } as const;
+  return new Date(ms).toLocaleString(currentLanguage(), style);
 }
 
 export function speedText(speed: number): string {

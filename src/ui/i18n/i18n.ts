@@ -1,5 +1,5 @@
 // Starts and switches a document's language.
-import type { Language } from '#actions/languages.ts';
+import type { Language } from '#text/languages.ts';
 import { loadTexts, type Scope } from './load-texts.ts';
 import { setLanguage, setUpTexts, type RuntimeOf } from './set-up.ts';
 

@@ -1,6 +1,6 @@
 // Downloads the parts of a language's catalog, which scripts/generate/build-catalogs.ts makes.
-import { addCatalog } from '#actions/catalogs.ts';
-import type { Language } from '#actions/languages.ts';
+import { addCatalog } from '#text/catalogs.ts';
+import type { Language } from '#text/languages.ts';
 
 const urls = import.meta.glob<string>('../generated/catalogs/*.json', {
   query: '?url&no-inline',

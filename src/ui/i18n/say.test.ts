@@ -1,6 +1,6 @@
 // Tests what the page adds to a sentence: its language, the runtime's name, and replacements.
 import { afterEach, expect, it } from 'vitest';
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 import { findLabel } from '../panels/lesson/prose/quoted-labels.ts';
 import { say } from './say.ts';
 import { replaceTexts, setUpTexts } from './set-up.ts';

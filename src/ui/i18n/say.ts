@@ -1,7 +1,7 @@
 // Renders sentences: the page's own, and those that the session sends.
-import type { Sentence } from '#actions/text.ts';
-import { formatText } from '#actions/formats.ts';
-import { languages, type Language } from '#actions/languages.ts';
+import type { Sentence } from '#text/text.ts';
+import { formatText } from '#text/formats.ts';
+import { languages, type Language } from '#text/languages.ts';
 import { currentLanguage, currentRuntime, replacementOf, useLanguage } from './set-up.ts';
 
 export type Say = (sentence: Sentence) => string;

@@ -2,8 +2,8 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Language } from '#actions/languages.ts';
-import { findSentence, type Sentence, type Texts } from '#actions/text.ts';
+import type { Language } from '#text/languages.ts';
+import { findSentence, type Sentence, type Texts } from '#text/text.ts';
 
 const runtimeTitles = { containerd: 'containerd', 'cri-o': 'CRI-O', docker: 'Docker' };
 

@@ -1,5 +1,5 @@
 // What the machines, programs and network objects are, in Details and in diagrams.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const aboutLabels = defineTexts('about:', {
   act: 'More actions…',

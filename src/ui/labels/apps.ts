@@ -1,5 +1,5 @@
 // The labels of the Apps picture, and of what can be done with its cards.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const appsLabels = defineTexts('apps:', {
   switch: 'Picture',

@@ -1,10 +1,10 @@
 // The labels of saved clusters.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const clustersLabels = defineTexts('clusters:', {
   title: 'Clusters',
   close: 'Close',
-  text: 'Every cluster you work on is saved in this browser. To move one to another device, export it.',
+  text: 'Every cluster you work on is saved in this browser. To move to another device, import a backup there.',
   none: 'Nothing is saved yet. Your first command or edit saves the cluster.',
   unavailable:
     "Your saved cluster couldn't be opened because browser storage is unavailable. It hasn't been changed. Try again later from Clusters.",
@@ -22,7 +22,7 @@ export const clustersLabels = defineTexts('clusters:', {
   deleteForGood: 'Delete permanently',
   keep: 'Keep it',
   busy: 'This cluster is open in another tab. Close that tab first.',
-  notACluster: "This file doesn't contain a cluster that this version can read.",
+  notACluster: "This file doesn't contain a cluster or a backup that this version can read.",
   elsewhere: 'This cluster is open in another tab. Work here is saved as a copy.',
   missing: 'That cluster is no longer saved in this browser.',
   notYours:
@@ -30,7 +30,6 @@ export const clustersLabels = defineTexts('clusters:', {
   damaged: "This version can't read your saved cluster. It's still in Clusters.",
   unsaved: "Your work isn't saved. Browser storage is full or blocked.",
   download: 'Download',
-  progressUnsaved: "The browser couldn't save your lesson progress. Its storage may be full.",
 
   'stopped.crashed.title': 'The simulation stopped',
   'stopped.crashed.text': 'This is a bug in Terrarium. Your work is safe.',

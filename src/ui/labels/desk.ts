@@ -1,5 +1,5 @@
 // The labels for files, downloads and search.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const deskLabels = defineTexts('desk:', {
   resize: 'Drag to resize',
@@ -25,6 +25,8 @@ export const deskLabels = defineTexts('desk:', {
     one: 'Saved {{count}} file on the laptop.',
     other: 'Saved {{count}} files on the laptop.',
   },
+  'bring.progress': 'Reading your files: {{done}} of {{count}}…',
+  'bring.dependencies': 'Skipped the installed packages in {{names}}.',
   'bring.empty': 'No files were found.',
   'bring.leftOut': { one: 'Skipped {{names}}.', other: 'Skipped {{count}} files: {{names}}' },
   'bring.tooMuch':
@@ -33,6 +35,7 @@ export const deskLabels = defineTexts('desk:', {
   'bring.why.private': 'may contain passwords',
   'bring.why.large': 'too large',
   'bring.why.binary': 'not text',
+  'bring.why.encoding': 'save it as UTF-8',
   'bring.why.unreadable': 'cannot be read',
   'bring.noCluster': "This file doesn't contain a cluster that Terrarium can read.",
 

@@ -1,5 +1,5 @@
 // The labels of the etcd tab, and of the faults in its menus.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const etcdLabels = defineTexts('etcd:', {
   label: 'etcd',
@@ -56,7 +56,6 @@ export const etcdLabels = defineTexts('etcd:', {
     one: '{{count}} key differs from the snapshot at revision {{revision}}:',
     other: '{{count}} keys differ from the snapshot at revision {{revision}}:',
   },
-  'recovery.more': { one: 'and {{count}} more', other: 'and {{count}} more' },
   'recovery.gone.created': 'created later, so a restore loses it',
   'recovery.gone.changed': 'changed later, so a restore reverts it',
   'recovery.gone.deleted': 'deleted later, so a restore brings it back',

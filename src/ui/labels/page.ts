@@ -1,5 +1,5 @@
 // The labels of the page's frame: the top bar, the tabs, the player and stories.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const pageLabels = defineTexts('page:', {
   'top.lessons': 'Learn',
@@ -52,11 +52,8 @@ export const pageLabels = defineTexts('page:', {
   'time.speed': 'Speed: {{speed}}',
   'time.undo': 'Undo',
   'time.undoLong': 'Undo your last action',
-  'time.past':
-    "You're viewing the past. If you make a change, your work after {{time}} is saved separately in Clusters.",
+  'time.past': "You're viewing {{time}}. Commands still run in the present.",
   'time.skipped': 'Skipped ahead {{span}}.',
-  'time.review':
-    "You're reviewing {{time}}. Your next action applies to the present, so you won't lose anything.",
   'time.oldest': "Earlier history isn't available for a run this long.",
   'time.unattended': 'The cluster paused while you were away. Click or press a key to resume.',
   'time.undone': 'Your last action was undone.',

@@ -1,5 +1,5 @@
 // The labels of the editor, the browser, Share and the class dialog.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const panelsLabels = defineTexts('panels:', {
   'editor.label': 'File editor',
@@ -73,8 +73,10 @@ export const panelsLabels = defineTexts('panels:', {
   'share.encoding': 'Creating the file…',
   'share.saved': 'Saved {{name}} ({{size}} KB).',
   'share.failed': "Couldn't create the picture: {{why}}",
-  'share.pictureAbout': 'A still of this moment. Drop the file on this page to reopen the run.',
-  'share.noRun': "This picture doesn't contain a run. Use the original file from Share.",
+  'share.pictureAbout':
+    'A still of this moment. If it includes the run, drop the file on this page to reopen it.',
+  'share.noRun':
+    "This picture doesn't contain a run. Only an original file from Share does, if “Include the run” was checked.",
   'share.format.png': 'PNG',
   'share.format.svg': 'SVG',
   'share.format.animated': 'Animated SVG',

@@ -1,5 +1,5 @@
 // The labels that the whole page shares: machines, menus, refusals and failures.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const uiLabels = defineTexts('ui:', {
   'app.title': 'Terrarium',
@@ -27,7 +27,6 @@ export const uiLabels = defineTexts('ui:', {
 
   'refusal.no-run': 'No cluster has been started yet.',
   'refusal.not-recordable': "This action is too large to record, so it wasn't run.",
-  'refusal.cancelled': 'You canceled the replay, so nothing was done.',
   'refusal.no-machine': 'There is no machine called {{machine, machine}}.',
   'refusal.no-power': '{{machine, machine}} is powered off.',
   'refusal.on-already': '{{machine, machine}} is already on.',

@@ -1,10 +1,10 @@
 // A shell command for a machine, with a button that runs it there.
 import { useSay } from '../i18n/say.ts';
 import { Button } from '../design/Button.tsx';
-import { showPanel } from '../store/frame/show-panel.ts';
 import { runLine } from '../store/commands/actions.ts';
-import { usePage } from '../store/use-page.ts';
+import { usePage } from '../store/hooks/use-page.ts';
 import { uiLabels } from '../labels/ui.ts';
+import { focusTerminal } from '../store/commands/show-panel.ts';
 import css from './panels.module.css';
 
 export function LineToRun({ machine, line }: { readonly machine: string; readonly line: string }) {
@@ -12,7 +12,7 @@ export function LineToRun({ machine, line }: { readonly machine: string; readonl
   const say = useSay();
   const run = () => {
     page.terminal.choose(machine);
-    showPanel(page, 'terminal');
+    focusTerminal(page);
     page.errors.catch(runLine(page, line, machine));
   };
 

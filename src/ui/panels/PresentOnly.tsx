@@ -2,7 +2,7 @@
 // viewing the past, the content is collapsed under an explanation.
 import type { ReactNode } from 'react';
 import { useSay } from '../i18n/say.ts';
-import { useRun } from '../store/use-page.ts';
+import { useRun } from '../store/hooks/use-page.ts';
 import { panelsLabels } from '../labels/panels.ts';
 import css from './panels.module.css';
 

@@ -1,10 +1,10 @@
 // The context menu of an element in the picture. Loaded lazily.
-import { forecastLoss } from '#scene/diagnosis/impact.ts';
+import { forecastLoss } from '#scene/judge/diagnosis/impact.ts';
 import { useSay } from '../i18n/say.ts';
-import { recordOf } from '../store/picture/scene-store.ts';
+import { recordOf } from '../store/mirror/scene-store.ts';
 import { Menu } from '../design/Menu.tsx';
 import { actionsFor } from './element-actions.ts';
-import { useView, usePage } from '../store/use-page.ts';
+import { useView, usePage } from '../store/hooks/use-page.ts';
 import { uiLabels } from '../labels/ui.ts';
 
 export function ElementMenu() {

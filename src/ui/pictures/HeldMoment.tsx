@@ -1,12 +1,12 @@
 // The key moment of the learner's last action, as a still picture with its sentence.
 import { ArrowLeft, Pause } from 'lucide-react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { KeyMoment } from '#scene/key-moment.ts';
 import { Button, IconButton } from '../design/Button.tsx';
 import { Marked } from '../design/Marked.tsx';
 import { useSay } from '../i18n/say.ts';
-import { tell } from '../store/activity/story-navigation.ts';
-import { usePage } from '../store/use-page.ts';
+import { tell } from '../store/commands/story-navigation.ts';
+import { usePage } from '../store/hooks/use-page.ts';
 import { fitCloseUp } from './fit-close-up.ts';
 import css from './held-moment.module.css';
 import { PageCloseUp } from './PageCloseUp.tsx';

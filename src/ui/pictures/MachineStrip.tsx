@@ -1,14 +1,14 @@
 // Shows the machines as one row of names when a close-up leaves no room for the map.
 import { useShallow } from 'zustand/shallow';
-import { truncate } from '#scene/closeups/pod-tile.ts';
-import { shortMachine } from '#scene/history/names.ts';
+import { truncate } from '#scene/model/closeups/pod-tile.ts';
+import { shortMachine } from '#scene/record/names.ts';
 import { useSay } from '../i18n/say.ts';
-import { useScene } from '../store/use-page.ts';
+import { useScene } from '../store/hooks/use-page.ts';
 import { useLitMachines } from './map/light.ts';
 import { isNodeRole } from './map/machines/looks.ts';
 import { uiLabels } from '../labels/ui.ts';
 import css from './picture.module.css';
-import { machineFacts } from '../store/picture/scene-store.ts';
+import { machineFacts } from '../store/mirror/scene-store.ts';
 
 const maxShown = 7;
 

@@ -1,14 +1,14 @@
 // Close-ups inside the page, either for a story step or live for the current selection.
 import { useEffect, useMemo, type ReactNode } from 'react';
-import type { CloseUp, Subject } from '#scene/closeups/close-up.ts';
-import { podElementId } from '#scene/story/story.ts';
+import type { CloseUp, Subject } from '#scene/model/closeups/close-up.ts';
+import { podElementId } from '#scene/tell/story/story.ts';
 import { onDemand } from '../design/on-demand.tsx';
 import { Part } from '../design/Part.tsx';
-import { useAnswer } from '../store/connection/use-answer.ts';
-import { usePage, useStory } from '../store/use-page.ts';
+import { useAnswer } from '../store/hooks/use-answer.ts';
+import { usePage, useStory } from '../store/hooks/use-page.ts';
 import type { CloseUpHost } from './closeups/context.ts';
 import { isOld, ownerColor } from './map/machines/looks.ts';
-import { tell } from '../store/activity/story-navigation.ts';
+import { tell } from '../store/commands/story-navigation.ts';
 
 const CloseUpView = onDemand(async () => (await import('./closeups/CloseUpView.tsx')).default);
 const Overview = onDemand(async () => (await import('./diagram/LiveDiagram.tsx')).default);

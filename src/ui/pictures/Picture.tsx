@@ -1,21 +1,20 @@
 // The stage: the machines, the application, the timeline, one close-up, or the open story as a sequence diagram.
-import { lazy, useState } from 'react';
+import { lazy, useRef, useState } from 'react';
 import { ArrowLeft } from 'lucide-react';
 import { useSay } from '../i18n/say.ts';
-import { pictures, type PictureName } from '../store/picture/apps-store.ts';
-import { AppsCanvas } from './apps/AppsCanvas.tsx';
 import { fitCloseUp } from './fit-close-up.ts';
 import { flyPods } from './fly-pods.ts';
 import { LiveMap } from './map/LiveMap.tsx';
 import { nothingCovered, type StageProps } from './stage.ts';
-import { useApps, useView, useStory, usePage } from '../store/use-page.ts';
+import { useApps, useView, useStory, usePage } from '../store/hooks/use-page.ts';
 import { Part } from '../design/Part.tsx';
-import { useAnswer } from '../store/connection/use-answer.ts';
+import { useAnswer } from '../store/hooks/use-answer.ts';
 import css from './picture.module.css';
 import { IconButton } from '../design/Button.tsx';
 import { PageCloseUp } from './PageCloseUp.tsx';
 import { onDemand } from '../design/on-demand.tsx';
 import { appsLabels } from '../labels/apps.ts';
+import { pictures, type PictureName } from '../store/workspace/workspace.ts';
 
 const ElementMenu = lazy(() =>
   import('./ElementMenu.tsx').then((module) => ({ default: module.ElementMenu })),
@@ -28,13 +27,21 @@ const TimelinePicture = onDemand(
   async () => (await import('./timeline/TimelinePicture.tsx')).default,
 );
 
+const AppsCanvas = onDemand(async () => (await import('./apps/AppsCanvas.tsx')).AppsCanvas);
+
+const Apps = (props: StageProps) => (
+  <Part name="picture">
+    <AppsCanvas {...props} />
+  </Part>
+);
+
 const Timeline = (props: StageProps) => (
   <Part name="picture">
     <TimelinePicture {...props} />
   </Part>
 );
 
-const drawings = { machines: LiveMap, apps: AppsCanvas, timeline: Timeline };
+const drawings = { machines: LiveMap, apps: Apps, timeline: Timeline };
 
 /**
  * The key moment that a lesson keeps on screen until the learner closes it. It's hidden while a
@@ -51,9 +58,9 @@ function useHeldMoment() {
 
 export function Picture(props: StageProps) {
   const page = usePage();
-  const picture = useApps((state) => state.picture);
-  const isSequence = useApps((state) => state.isSequence);
-  const subject = useApps((state) => state.closeUp);
+  const picture = useView((state) => state.picture);
+  const isSequence = useView((state) => state.isSequence);
+  const subject = useView((state) => state.closeUp);
   // The map stays until there is something to look into, such as a lesson's first request.
   const closeUp = useAnswer(subject && { query: 'close-up', subject });
   const say = useSay();
@@ -76,7 +83,7 @@ export function Picture(props: StageProps) {
               <div className={css.enlarged} tabIndex={0} ref={fitCloseUp}>
                 <IconButton
                   label={say(appsLabels['closeUp.back']())}
-                  onClick={() => page.apps.showCloseUp(undefined)}
+                  onClick={() => page.view.report({ type: 'closeUpChosen', subject: undefined })}
                   data-leave-close-up
                 >
                   <ArrowLeft size={16} />
@@ -108,7 +115,17 @@ interface SwitchProps {
 export function PictureSwitch({ names = pictures, onChoose }: SwitchProps) {
   const page = usePage();
   const say = useSay();
-  const shown = useApps((state) => state.picture);
+  const shown = useView((state) => state.picture);
+  const latest = useRef<PictureName>(undefined);
+  const choose = async (picture: PictureName): Promise<void> => {
+    latest.current = picture;
+    onChoose?.();
+    // The pods can only fly to a picture that is there.
+    if (picture === 'apps') await AppsCanvas.whenLoaded();
+    if (latest.current === picture)
+      flyPods(() => page.view.report({ type: 'pictureChosen', picture }));
+  };
+
   return (
     <div className={css.switch} role="group" aria-label={say(appsLabels.switch())}>
       {names.map((name) => (
@@ -117,10 +134,8 @@ export function PictureSwitch({ names = pictures, onChoose }: SwitchProps) {
           type="button"
           aria-pressed={name === shown}
           data-picture={name}
-          onClick={() => {
-            onChoose?.();
-            flyPods(() => page.apps.showPicture(name));
-          }}
+          onPointerEnter={name === 'apps' ? AppsCanvas.preload : undefined}
+          onClick={() => page.errors.catch(choose(name))}
         >
           {say(appsLabels[name]())}
         </button>

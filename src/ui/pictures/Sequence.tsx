@@ -1,16 +1,16 @@
 // The open story as a sequence diagram: actors across, time down, long waits collapsed. Clicking a
 // row goes to that step.
 import { Fragment } from 'react';
-import { findSentence, verbatim } from '#actions/text.ts';
-import { parseRef } from '#scene/view/catalog.ts';
-import { shortMachine, shortPod } from '#scene/history/names.ts';
-import type { ElementId } from '#scene/story/story.ts';
-import { messageLabels } from '#scene/view/message-kinds.ts';
+import { findSentence, verbatim } from '#text/text.ts';
+import { parseRef } from '#scene/model/catalog.ts';
+import { shortMachine, shortPod } from '#scene/record/names.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
+import { messageLabels } from '#scene/record/message-kinds.ts';
 import { Marked } from '../design/Marked.tsx';
 import { span } from '../i18n/format.ts';
 import { useSay, say } from '../i18n/say.ts';
-import { tell } from '../store/activity/story-navigation.ts';
-import { useStory, useApps, usePage } from '../store/use-page.ts';
+import { tell } from '../store/commands/story-navigation.ts';
+import { useStory, useApps, usePage } from '../store/hooks/use-page.ts';
 import { isControlPlanePart } from './map/machines/looks.ts';
 import { columnsOf, messagesOf } from './sequence-layout.ts';
 import { pictureLabels } from './labels.ts';

@@ -2,7 +2,7 @@
 // the context menu show the list.
 import { menuEntries } from '#actions/actions.ts';
 import { faultSentence } from '#actions/kinds/network-fault.ts';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type {
   FaultRecord,
   MachineRecord,
@@ -10,19 +10,19 @@ import type {
   PodRecord,
   ProcessRecord,
   WireRecord,
-} from '#scene/history/records.ts';
-import { endsOfWire } from '#scene/history/well-known.ts';
+} from '#scene/record/records.ts';
+import { endsOfWire } from '#scene/record/well-known.ts';
 import { callsMenu } from './apps/calls.ts';
-import { namespaceId } from '#scene/map/focus.ts';
+import { namespaceId } from '#scene/draw/map/focus.ts';
 import { rowsOf } from './map/content/rows.ts';
 import { canScale } from './map/rows/row-actions.ts';
 import { faultBetween } from './map/machines/connections.ts';
 import { cutSide, isNodeRole, isPartition } from './map/machines/looks.ts';
 import type { MenuItem, MenuItems } from '../design/Menu.tsx';
 import { say } from '../i18n/say.ts';
-import { showPanel } from '../store/frame/show-panel.ts';
 import * as act from '../store/commands/actions.ts';
-import { refOf } from '#scene/view/catalog.ts';
+import { inPresent, presentTexts } from '../store/commands/present.ts';
+import { refOf } from '#scene/model/catalog.ts';
 import {
   followRequest,
   sendVisitors,
@@ -30,13 +30,14 @@ import {
   visitorRates,
   visitorsOf,
 } from '../store/commands/requests.ts';
-import { recordOf } from '../store/picture/scene-store.ts';
-import type { SelectableId } from '../store/frame/view-store.ts';
+import { recordOf } from '../store/mirror/scene-store.ts';
 import type { Page } from '../store/page.ts';
 import { uiLabels } from '../labels/ui.ts';
 import { etcdLabels } from '../labels/etcd.ts';
 import { appsLabels } from '../labels/apps.ts';
-import { machinesOf } from '#scene/history/network-rules.ts';
+import { machinesOf } from '#scene/record/network-rules.ts';
+import type { SelectableId } from '../store/workspace/element-id.ts';
+import { focusTerminal } from '../store/commands/show-panel.ts';
 
 const texts = defineTexts('element-action', {
   drain: 'Drain',
@@ -65,8 +66,54 @@ export interface ElementActions {
   readonly more?: MenuItems;
 }
 
-/** Returns undefined if the element no longer exists. */
+/** An item that sends no command, and so works on the past too. */
+const looking = (label: string, run: () => void) => ({ label, run, onlyLooks: true });
+
+/** Finds an item by its label, after those of its submenus. */
+function findItem(
+  items: MenuItems = [],
+  [label, ...inner]: readonly string[],
+): MenuItem | undefined {
+  const found = items.find((item) => item !== false && item.label === label) || undefined;
+  return inner.length === 0 ? found : findItem(found?.items, inner);
+}
+
+/**
+ * Returns undefined if the element doesn't exist at the moment that is shown. An item does what the
+ * same item does in the present, if the element still has one.
+ */
 export function actionsFor(page: Page, elementId: SelectableId): ElementActions | undefined {
+  const shown = shownActionsFor(page, elementId);
+  if (shown === undefined || !page.run.state.past) return shown;
+
+  const runInPresent = (labels: readonly string[]) => {
+    const present = shownActionsFor(page, elementId);
+    if (present === undefined) return presentTexts.gone({ name: shown.name });
+
+    const item = findItem([...present.main, ...(present.more ?? [])], labels);
+    return item === undefined ? presentTexts.outdated({ action: labels.join(': ') }) : item.run?.();
+  };
+
+  const redirect = <Item extends MenuItem>(
+    item: Item | false,
+    above: readonly string[] = [],
+  ): Item | false => {
+    if (item === false || 'onlyLooks' in item) return item;
+
+    const labels = [...above, item.label];
+    return item.items === undefined
+      ? { ...item, run: () => inPresent(page, () => runInPresent(labels)) }
+      : { ...item, items: item.items.map((each) => redirect(each, labels)) };
+  };
+
+  return {
+    ...shown,
+    main: shown.main.map((item) => redirect(item)),
+    more: (shown.more ?? []).map((item) => redirect(item)),
+  };
+}
+
+function shownActionsFor(page: Page, elementId: SelectableId): ElementActions | undefined {
   const ends = endsOfWire(elementId);
   if (ends !== undefined) return wireActions(page, ends);
 
@@ -108,7 +155,7 @@ function machineActions(page: Page, { name, role, on }: MachineRecord): ElementA
   const openTerminal = () => {
     page.terminal.choose(name);
     page.view.select(undefined);
-    showPanel(page, 'terminal');
+    focusTerminal(page);
   };
 
   const drain = {
@@ -141,7 +188,7 @@ function machineActions(page: Page, { name, role, on }: MachineRecord): ElementA
     ],
     more: [
       ...faults.filter((fault) => fault !== isolation).map((item) => healing(page, item)),
-      (isNode || role === 'client') && plain(say(uiLabels['menu.terminal']()), openTerminal),
+      (isNode || role === 'client') && looking(say(uiLabels['menu.terminal']()), openTerminal),
       node !== undefined &&
         (node.unschedulable
           ? drain
@@ -156,7 +203,7 @@ function machineActions(page: Page, { name, role, on }: MachineRecord): ElementA
         items: others.map((other) => danger(other, () => act.cut(page, name, other))),
       },
       isNode &&
-        plain(say(uiLabels[isChosen ? 'menu.unchoose' : 'menu.choose']()), () =>
+        looking(say(uiLabels[isChosen ? 'menu.unchoose' : 'menu.choose']()), () =>
           page.view.toggleChosen(name),
         ),
       ...faultItems(page, name, role, on),
@@ -225,12 +272,12 @@ function scaleAction(page: Page, pod: PodRecord): MainAction | false {
 
   const open = () => {
     page.view.select(undefined);
-    page.apps.showPicture('machines');
+    page.view.report({ type: 'pictureChosen', picture: 'machines' });
     page.focus.open(namespaceId(row.namespace), row.elementId);
   };
 
   return {
-    ...plain(say(texts.scaleWorkload({ name: row.name })), open),
+    ...looking(say(texts.scaleWorkload({ name: row.name })), open),
     short: say(texts.scale()),
   };
 }
@@ -239,7 +286,7 @@ function podActions(page: Page, pod: PodRecord): ElementActions {
   const running = pod.containers.filter(({ state }) => state === 'running');
   const openShell = () => {
     page.terminal.choose('laptop');
-    showPanel(page, 'terminal');
+    focusTerminal(page);
     page.errors.catch(act.runLine(page, `kubectl exec -it ${pod.name} -n ${pod.namespace} -- sh`));
   };
 
@@ -255,8 +302,11 @@ function podActions(page: Page, pod: PodRecord): ElementActions {
       scaleAction(page, pod),
     ],
     more: [
-      plain(say(appsLabels['closeUp.life']()), () =>
-        page.apps.showCloseUp({ name: 'life', pod: `${pod.namespace}/${pod.name}` }),
+      looking(say(appsLabels['closeUp.life']()), () =>
+        page.view.report({
+          type: 'closeUpChosen',
+          subject: { name: 'life', pod: `${pod.namespace}/${pod.name}` },
+        }),
       ),
       ...running.map(({ name }) =>
         danger(say(uiLabels['menu.killContainer']({ name })), () =>

@@ -2,7 +2,7 @@
 // menu.
 import { useRef } from 'react';
 import { moveAmongElements } from './roving.ts';
-import { usePage } from '../store/use-page.ts';
+import { usePage } from '../store/hooks/use-page.ts';
 
 const longPressMs = 480;
 

@@ -1,5 +1,5 @@
 // The names and states of programs in the pictures.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const pictureLabels = defineTexts('picture:', {
   'part.kube-apiserver': 'API server',

@@ -1,5 +1,5 @@
 // Chooses the columns of a story's sequence diagram.
-import type { Arrow, ElementId, StoryStep } from '#scene/story/story.ts';
+import type { Arrow, ElementId, StoryStep } from '#scene/tell/story/story.ts';
 
 export const messagesOf = ({ messages, arrows }: StoryStep): readonly Arrow[] => messages ?? arrows;
 

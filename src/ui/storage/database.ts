@@ -1,14 +1,16 @@
 // This browser's saved clusters, in IndexedDB. A call rejects if the browser denies it or doesn't
-// respond. Only the saver writes here.
+// respond. Only the saver changes an existing record.
 import { createStore, del, entries, get, set, type UseStore } from 'idb-keyval';
-import { pinnedFolderOf } from '../start/pinned.ts';
+import { pinnedFolderOf } from './pinned.ts';
 import type { SavedCluster, Snapshot } from './saved-cluster.ts';
 import { StorageTimeout } from './storage-timeout.ts';
+import { clusterDatabases } from './registry.ts';
 
 const timeout = new StorageTimeout(5000);
 
-function openStore(databaseName: string, storeName: string): UseStore {
-  const inTransaction = createStore(databaseName, storeName);
+function openStore({ name, table }: typeof clusterDatabases.records): UseStore {
+  const pinnedFolder = pinnedFolderOf(globalThis.location?.pathname ?? '');
+  const inTransaction = createStore(name + pinnedFolder, table);
   return (mode, makeRequests) =>
     timeout.run(() =>
       inTransaction(mode, (store) => {
@@ -22,9 +24,9 @@ function openStore(databaseName: string, storeName: string): UseStore {
 }
 
 // The databases belong to the browser, so all pages share them. Each opens on first use.
-const pinnedFolder = pinnedFolderOf(globalThis.location?.pathname ?? '');
-const clusters = openStore(`terrarium.clusters${pinnedFolder}`, 'clusters');
-const snapshots = openStore(`terrarium.snapshots${pinnedFolder}`, 'snapshots');
+const clusters = openStore(clusterDatabases.records);
+const snapshots = openStore(clusterDatabases.snapshots);
+const lineages = openStore(clusterDatabases.lineages);
 
 /** The schemas need every preset, so they load on first use. */
 export const loadSchemas = () => import('./read-saved.ts');
@@ -39,17 +41,28 @@ export interface StoredRecord {
   readonly stored: unknown;
 }
 
+const withLineage = (record: unknown, lineage: unknown): unknown =>
+  lineage === undefined || typeof record !== 'object' ? record : { ...record, lineage };
+
 /** Records and snapshots, both keyed by record id. */
 export const database = {
-  write: async (id: string, cluster: SavedCluster): Promise<void> => set(id, cluster, clusters),
+  async write(id: string, cluster: SavedCluster): Promise<void> {
+    // A backup may bring a damaged record, which is stored as it is.
+    if (cluster?.lineage === undefined) return set(id, cluster, clusters);
+
+    const { lineage, ...record } = cluster;
+    await Promise.all([set(id, record, clusters), set(id, lineage, lineages)]);
+  },
   writeSnapshot: async (id: string, snapshot: Snapshot): Promise<void> =>
     set(id, snapshot, snapshots),
   async read(id: string): Promise<StoredRecord> {
-    const [{ readCluster }, stored] = await Promise.all([
+    const [{ readCluster }, record, lineage] = await Promise.all([
       loadSchemas(),
       get<unknown>(id, clusters),
+      get<unknown>(id, lineages),
     ]);
 
+    const stored = withLineage(record, lineage);
     return { id, cluster: readCluster(stored), stored };
   },
   /** Never rejects, because the page works without a snapshot. */
@@ -62,14 +75,19 @@ export const database = {
   },
   /** Sorted newest first. */
   async list(): Promise<readonly StoredRecord[]> {
-    const [{ readCluster }, all] = await Promise.all([
+    const [{ readCluster }, all, allLineages] = await Promise.all([
       loadSchemas(),
       entries<string, unknown>(clusters),
+      entries<string, unknown>(lineages).then((each) => new Map(each)),
     ]);
-    const records = all.map(([id, stored]) => ({ id, cluster: readCluster(stored), stored }));
+    const records = all.map(([id, record]) => {
+      const stored = withLineage(record, allLineages.get(id));
+      return { id, cluster: readCluster(stored), stored };
+    });
+
     return records.sort((a, b) => (b.cluster?.savedAt ?? 0) - (a.cluster?.savedAt ?? 0));
   },
   async remove(id: string): Promise<void> {
-    await Promise.all([del(id, clusters), del(id, snapshots)]);
+    await Promise.all([del(id, clusters), del(id, snapshots), del(id, lineages)]);
   },
 };

@@ -3,14 +3,14 @@
 import * as v from 'valibot';
 import type { Run } from '#actions/run.ts';
 import type { Apps } from '#scene/answer-apps.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import { landmarkSchema, readWholeRun } from '#session/links/link.ts';
 import { loadCopy } from '#session/copies/load-copy.ts';
 import type { OwnCopy } from '#session/copies/own-copy.ts';
-import { stepSchema } from '../lesson/lesson-progress.ts';
+import { amount, realTime } from './kind.ts';
+import { stepSchema } from './progress-fields.ts';
 import type { SavedCluster, Snapshot, TabNote } from './saved-cluster.ts';
 
-const amount = v.pipe(v.number(), v.finite(), v.minValue(0));
 const texts = v.record(v.string(), v.string());
 const placeFields = {
   run: v.custom<Run>((value) => readWholeRun(value) !== undefined),
@@ -18,10 +18,16 @@ const placeFields = {
   landmark: v.optional(landmarkSchema),
   idleTail: v.optional(v.object({ fromMs: amount, digest: v.optional(v.string()) })),
 };
+const forkFields = { atMs: amount, shared: amount, run: placeFields.run, endMs: amount };
+const lineageSchema = v.object({
+  isCopy: v.boolean(),
+  forks: v.array(v.object({ ...forkFields, record: v.optional(v.string()) })),
+  undoneForks: v.array(v.object(forkFields)),
+});
 const clusterSchema = v.object({
   format: v.literal(1),
   name: v.string(),
-  savedAt: v.pipe(amount, v.maxValue(8.64e15)),
+  savedAt: realTime,
   drafts: texts,
   captions: v.optional(
     v.record(
@@ -39,6 +45,7 @@ const clusterSchema = v.object({
     }),
   ),
   isBranch: v.optional(v.boolean()),
+  lineage: v.fallback(v.optional(lineageSchema), undefined),
   ...placeFields,
 });
 
@@ -94,12 +101,12 @@ function reader<T>(schema: v.GenericSchema<unknown, T>): (value: unknown) => T |
 export const readCluster = reader<SavedCluster>(clusterSchema);
 /** Undefined if the value is not a snapshot. */
 export const readSnapshot = reader<Snapshot>(snapshotSchema);
-/**
- * Reads an exported cluster; undefined if it is invalid. Its scene is dropped, because the page
- * would draw untrusted records without validation.
- */
+/** An imported scene is dropped, because the page would draw its records without validation. */
+const importedSnapshotSchema = v.omit(snapshotSchema, ['scene']);
+export const readImportedSnapshot = reader<Snapshot>(importedSnapshotSchema);
+/** Reads an exported cluster; undefined if it is invalid. */
 export const readFile = reader(
-  v.object({ cluster: clusterSchema, snapshot: v.optional(v.omit(snapshotSchema, ['scene'])) }),
+  v.object({ cluster: clusterSchema, snapshot: v.optional(importedSnapshotSchema) }),
 );
 /** Undefined if the value is not a tab's note. */
 export const readNote = reader<TabNote>(noteSchema);

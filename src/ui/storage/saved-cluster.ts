@@ -1,14 +1,20 @@
 // The stored form of a cluster. `read-saved.ts` holds the schemas.
 import type { Run } from '#actions/run.ts';
 import type { SavedStep } from '#lesson/attempt.ts';
-import type { ShownApps } from '../picture/apps-store.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { Apps } from '#scene/answer-apps.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import type { IdleTail } from '#session/answers.ts';
 import type { OwnCopy } from '#session/copies/own-copy.ts';
-import type { Landmark } from '#session/protocol.ts';
-import type { PictureName } from '../picture/apps-store.ts';
-import type { Drafts } from '../files/drafts.ts';
+import type { Fork, Landmark } from '#session/protocol.ts';
 import type { SavedCaptions } from '#scripted/edit-script.ts';
+
+/** Unsaved text, keyed by the file's absolute path. */
+export type Drafts = Readonly<Record<string, string>>;
+
+export interface ShownApps extends Omit<Apps, 'health'> {
+  /** Undefined until the session has described a run. */
+  readonly health: Apps['health'] | undefined;
+}
 
 /** A moment in a run. */
 export interface RunPosition {
@@ -39,6 +45,18 @@ export interface SavedCluster extends RunPosition {
   readonly attempt?: SavedAttempt | undefined;
   /** Whether the user went back from this run and then did something else. */
   readonly isBranch?: boolean | undefined;
+  /** The database keeps it under a key of its own, which a tab of an older release leaves alone. */
+  readonly lineage?: Lineage | undefined;
+}
+
+/** Where a cluster's history comes from. */
+export interface Lineage {
+  /** Whether it began as a copy of another record. */
+  readonly isCopy: boolean;
+  /** Each Continue from here, oldest first, with the history that it left and that one's record. */
+  readonly forks: readonly (Fork & { readonly record?: string | undefined })[];
+  /** Those that Undo has taken back, the latest last, each with the history that it had started. */
+  readonly undoneForks: readonly Fork[];
 }
 
 export interface SavedAttempt {
@@ -70,7 +88,7 @@ export interface Snapshot {
    * differently.
    */
   readonly copy?: OwnCopy | undefined;
-  readonly picture?: PictureName | undefined;
+  readonly picture?: 'machines' | 'apps' | 'timeline' | undefined;
   /** The text files in the laptop's home folder. */
   readonly files?: Drafts | undefined;
   /** Only the build that drew a scene can interpret its records. */

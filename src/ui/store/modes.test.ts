@@ -7,15 +7,20 @@ import { openCluster } from '#session/run/open-cluster.ts';
 import { newRun } from '#session/run/opening.ts';
 import { Session } from '#session/session.ts';
 import { startTexts } from '../i18n/i18n.ts';
-import { answer, nextStep, returnToWorkspace, startLesson } from '../panels/lesson/lesson-store.ts';
+import {
+  answer,
+  nextStep,
+  returnToWorkspace,
+  startLesson,
+} from '../panels/lesson/lesson-player.ts';
 import { power, runLine } from './commands/actions.ts';
-import { startRun } from './start/boot.ts';
-import { goLive, setSpeed, togglePlay, undo } from './player/controls.ts';
+import { startRun } from '../clusters/boot.ts';
+import { goLive, setSpeed, togglePlay, undo } from './commands/player-controls.ts';
 import { helloPath } from './files/files-store.ts';
 import { Page } from './page.ts';
-import { startAutosave } from './saved/autosave.ts';
-import { leaveStory, stepBack, stepForward, tell } from './activity/story-navigation.ts';
-import { loadSchemas } from './saved/database.ts';
+import { startAutosave } from '../clusters/autosave.ts';
+import { leaveStory, stepBack, stepForward, tell } from './commands/story-navigation.ts';
+import { loadSchemas } from '../storage/database.ts';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -104,7 +109,16 @@ class Visit {
 
 const actions = {
   async create(visit) {
+    const before = visit.playhead;
     const kinds = await visit.type(`kubectl create deployment ${visit.newName()} --image=nginx`);
+    if (before.kind === 'step') {
+      const notes = visit.page.terminal.state.entries['laptop']?.filter(
+        ({ kind }) => kind === 'note',
+      );
+      expect(notes?.at(-1)?.text).toContain('from the present');
+      return expect(visit.playhead, 'a typed line keeps the step').toEqual(before);
+    }
+
     const { isPlaying, speed } = visit.model;
     if (isPlaying && speed <= 1) expect(kinds, 'slow motion plays').toContain('trailing');
     expect(visit.page.story.state.openStory, 'no story is open unasked').toBeUndefined();

@@ -1,6 +1,6 @@
 // Opt-in offline support. A service worker saves the whole build on this device (decision 5).
-import type { Page } from '../page.ts';
-import { Store } from '../store.ts';
+import type { Page } from './page.ts';
+import { Store } from './base/store.ts';
 
 type OfflineStatus = 'unsupported' | 'unsaved' | 'saving' | 'saved' | 'failed';
 
@@ -11,21 +11,31 @@ interface OfflineState {
 }
 
 const progressMs = 500;
+const scriptPath = './sw.js';
+
+/** A site that hosts the page in a folder may have a service worker of its own, which controls it too. */
+function ourController(): string | undefined {
+  const url = navigator.serviceWorker.controller?.scriptURL;
+  return url?.split('?')[0] === new URL(scriptPath, location.href).href ? url : undefined;
+}
 
 /** `page.part(OfflineCopy)`. */
 export class OfflineCopy extends Store<OfflineState> {
   private readonly page: Page;
 
   constructor(page: Page) {
-    const isSupported = hasServiceWorkers() && !import.meta.env.DEV && !page.address.isPinned;
+    const isSupported =
+      hasServiceWorkers() && !import.meta.env.DEV && page.address.pinnedFolder === '';
     super({ status: isSupported ? 'unsaved' : 'unsupported', savedFiles: 0 });
     this.page = page;
   }
 
   /** If an earlier visit saved a copy, checks for a newer build. */
   async resume(): Promise<void> {
-    if (this.state.status === 'unsaved' && navigator.serviceWorker.controller !== null)
-      await this.save();
+    if (this.state.status !== 'unsaved' || ourController() === undefined) return;
+
+    // That other service worker may also have deleted every cache but its own.
+    if ((await this.countFiles()) > 0) await this.save();
   }
 
   /** Starts the download. Never rejects: `status` has the outcome. */
@@ -33,12 +43,21 @@ export class OfflineCopy extends Store<OfflineState> {
     this.setState({ status: 'saving' });
 
     const timer = setInterval(() => this.page.errors.catch(this.countFiles()), progressMs);
+    let hadCopy = false;
     try {
-      await this.download();
+      const controller = ourController();
+      hadCopy = controller !== undefined && (await this.countFiles()) > 0;
+
+      // Only an installation fills the cache, and the same script installs again only from another URL.
+      const isEmptied = controller !== undefined && !hadCopy;
+      await this.download(
+        isEmptied ? `${scriptPath}?${Date.now()}` : (controller ?? scriptPath),
+        hadCopy,
+      );
       this.setState({ status: 'saved' });
     } catch {
       // A failed update leaves the earlier copy in place.
-      this.setState({ status: navigator.serviceWorker.controller === null ? 'failed' : 'saved' });
+      this.setState({ status: hadCopy ? 'saved' : 'failed' });
     } finally {
       clearInterval(timer);
     }
@@ -48,11 +67,11 @@ export class OfflineCopy extends Store<OfflineState> {
    * A browser may stop a service worker that takes too long to install. The files that it saved stay
    * in the cache, so another attempt resumes from there, for as long as each one makes progress.
    */
-  private async download(): Promise<void> {
+  private async download(script: string, hadCopy: boolean): Promise<void> {
     for (;;) {
       const before = await this.countFiles();
       try {
-        return await this.register();
+        return await this.register(script, hadCopy);
       } catch (error) {
         if ((await this.countFiles()) <= before) throw error;
       }
@@ -69,9 +88,10 @@ export class OfflineCopy extends Store<OfflineState> {
     return savedFiles;
   }
 
-  private async register(): Promise<void> {
+  /** Resolves once there is a whole copy. An update continues in the background. */
+  private async register(script: string, hadCopy: boolean): Promise<void> {
     const { Workbox } = await import('workbox-window');
-    const workbox = new Workbox('./sw.js');
+    const workbox = new Workbox(script);
     workbox.addEventListener('waiting', () => {
       // Every open tab reloads, because the old build's lazy chunks are deleted.
       workbox.addEventListener('controlling', () => location.reload());
@@ -80,10 +100,12 @@ export class OfflineCopy extends Store<OfflineState> {
     await new Promise((resolve, reject) => {
       // The browser discards a service worker whose download fails.
       workbox.addEventListener('redundant', reject);
-      workbox
-        .register()
-        .then(() => navigator.serviceWorker.ready)
-        .then(resolve, reject);
+      workbox.addEventListener('waiting', resolve);
+      workbox.addEventListener('activated', resolve);
+      workbox.register().then((registration) => {
+        // A forced reload bypasses the service worker, which is then installed already.
+        if (hadCopy || !registration?.installing) resolve(undefined);
+      }, reject);
     });
   }
 }

@@ -58,7 +58,7 @@ describe('two pages', () => {
     expect(b.page.run.state).toMatchObject({ phase: 'starting', nowMs: 0 });
     expect(b.page.terminal.state.history).toEqual([]);
     expect(b.page.view.state.selected).toBeUndefined();
-    expect([a, b].map(({ page }) => page.apps.state.picture)).toEqual(['machines', 'apps']);
+    expect([a, b].map(({ page }) => page.view.state.picture)).toEqual(['machines', 'apps']);
     expect([a, b].map(({ page }) => page.scene.workloadColor('default', 'db'))).toEqual([
       'owner-1',
       'owner-0',
@@ -131,7 +131,7 @@ describe('what a page may do', () => {
   it.each([
     ['the ordinary page', '', false, ['terrarium.lessons', 'terrarium.settings']],
     ['an embed', '?embed=v1', false, []],
-    ['a pinned release', '/v1.2.3/', false, ['terrarium.settings']],
+    ['a pinned release', '/v1.2.3/', false, ['/v1.2.3/terrarium.lessons', 'terrarium.settings']],
     ['a page on a real cluster', '', true, ['terrarium.settings']],
   ])('%s stores only what it may', (_, address, isRealCluster, keys) => {
     vi.stubGlobal('document', { documentElement: { dataset: {} } });
@@ -151,7 +151,7 @@ describe('what a page may do', () => {
   });
 
   it("only an embed keeps the address's picture", () => {
-    const pinnedBy = (address: string) => fakePage(address).page.apps.pinnedPicture;
+    const pinnedBy = (address: string) => fakePage(address).page.view.pinnedPicture;
     expect(['?view=apps', '?embed=v1&view=apps'].map(pinnedBy)).toEqual([undefined, 'apps']);
   });
 });

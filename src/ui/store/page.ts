@@ -1,37 +1,40 @@
 // The page as one object (decision 21). It owns the connection to the worker and all state.
 // Components get it from `usePage`, and other functions take it as their first parameter.
 import { say } from '../i18n/say.ts';
-import { parseAddress, type Address } from './start/address.ts';
+import { parseAddress, type Address } from './address/address.ts';
 import { ApiProxyStore } from './connection/api-proxy.ts';
-import { AppsStore } from './picture/apps-store.ts';
-import { decideCapabilities, type Capabilities } from './capabilities.ts';
-import { DraftStore } from './files/drafts.ts';
-import { ErrorReporter } from './errors.ts';
+import { AppsStore } from './connection/apps-store.ts';
+import { decideCapabilities, type Capabilities } from './address/capabilities.ts';
+import { DraftStore } from './files/draft-store.ts';
+import { ErrorReporter } from './base/errors.ts';
 import { FilesStore } from './files/files-store.ts';
-import { FirstPaint } from './start/first-paint.ts';
-import { FocusStore } from './picture/focus-store.ts';
-import { followWork } from './picture/follow-work.ts';
-import { ClusterSaver } from './saved/cluster-saver.ts';
-import { savedTexts } from './saved/texts.ts';
-import { WebStorage } from './saved/web-storage.ts';
-import { LessonStore } from './lesson/lesson-state.ts';
-import { NoticeStore } from './frame/notices.ts';
-import { Presentation } from './player/presentation.ts';
-import { RunStore } from './player/run-store.ts';
-import { SceneStore } from './picture/scene-store.ts';
+import { FirstPaint } from './base/first-paint.ts';
+import { FocusStore } from './workspace/focus-store.ts';
+import { ClusterSaver } from './saver/cluster-saver.ts';
+import { savedTexts } from './saver/texts.ts';
+import { LessonStore, isWithoutPicture } from './lesson/lesson-store.ts';
+import { NoticeStore } from './base/notice-store.ts';
+import { Presentation } from './mirror/presentation.ts';
+import { RunStore } from './mirror/run-store.ts';
+import { SceneStore } from './mirror/scene-store.ts';
 import { SessionClient } from './connection/session-client.ts';
-import { SettingsStore, type Settings } from './frame/settings.ts';
-import { isStepping, StoryStore } from './activity/story-store.ts';
-import { TerminalStore } from './terminal/terminal-store.ts';
-import { ViewStore } from './frame/view-store.ts';
+import { SettingsStore, type Settings } from './base/settings-store.ts';
+import { StoryStore } from './mirror/story-store.ts';
+import { TerminalStore } from './mirror/terminal-store.ts';
+import { ViewStore } from './workspace/view-store.ts';
 import type { SessionPort } from './connection/watched-port.ts';
-import { ActivityStore } from './activity/activity-store.ts';
+import { ActivityStore } from './mirror/activity-store.ts';
+import { PageStorage, type Areas } from '../storage/page-storage.ts';
+import { connectStores } from './reactions/reactions.ts';
+import { isWide } from '../design/wide.ts';
+import type { Situation } from './workspace/workspace.ts';
+import { migrate } from '../storage/migrations.ts';
 
 /**
  * The options for creating a page. Only the first two are required; without the rest, the page
  * stores nothing.
  */
-export interface PageOptions {
+export interface PageOptions extends Areas {
   /** The absolute URL at which the page was opened. */
   readonly href: string;
   /** Opens the connection to the session. `connect` calls it. */
@@ -42,9 +45,6 @@ export interface PageOptions {
   readonly isRealCluster?: boolean;
   /** The initial language and theme. Defaults to English and light. */
   readonly settings?: Settings;
-  /** These are functions, because in some frames even reading `window.localStorage` throws. */
-  readonly localStorage?: () => Storage;
-  readonly sessionStorage?: () => Storage;
   readonly locks?: LockManager | undefined;
 }
 
@@ -76,12 +76,8 @@ export class Page {
   readonly saver: ClusterSaver;
   readonly apiProxy: ApiProxyStore;
 
-  /** localStorage for the user's work. It stays empty unless `can.saveWork`. */
-  readonly device: WebStorage;
-  /** localStorage for settings and sizes. It stays empty unless `can.savePreferences`. */
-  readonly preferences: WebStorage;
-  /** sessionStorage, which this tab keeps across a reload. It stays empty unless `can.saveWork`. */
-  readonly tab: WebStorage;
+  /** What outlasts this page. Without `can.saveWork` or `can.savePreferences`, it's only in memory. */
+  readonly storage: PageStorage;
   readonly firstPaint = new FirstPaint();
 
   private readonly openPort: () => SessionPort;
@@ -94,24 +90,22 @@ export class Page {
     this.openPort = openPort;
     this.address = parseAddress(href);
     this.can = decideCapabilities(this.address, isRealCluster);
-    this.device = storageIf(this.can.saveWork, options.localStorage);
-    this.preferences = storageIf(this.can.savePreferences, options.localStorage);
-    this.tab = storageIf(this.can.saveWork, options.sessionStorage);
+    this.storage = new PageStorage({ ...options, ...this.can, prefix: this.address.pinnedFolder });
+    migrate(this.storage);
     this.notices = new NoticeStore(this.address);
     this.errors = new ErrorReporter(this.notices);
     this.saver = new ClusterSaver({
       errors: this.errors,
       locks,
-      device: this.device,
-      tab: this.tab,
+      storage: this.storage,
       showDrafts: (all) => this.drafts.replace(all),
       onBranch: () => this.notices.showNews(say(savedTexts.branched())),
     });
-    this.settings = new SettingsStore(this.preferences, options.settings);
+    this.settings = new SettingsStore(this.storage, options.settings);
     this.scene = new SceneStore(this.address.embed?.hidesDemo);
 
     // Each of these uses the fields listed in its `Dependencies`, so it must come after them.
-    this.view = new ViewStore(this);
+    this.view = new ViewStore(this.address, situationOf(this));
     this.terminal = new TerminalStore(this);
     this.lesson = new LessonStore(this);
     this.presentation = new Presentation(this);
@@ -119,36 +113,7 @@ export class Page {
     this.apps = new AppsStore(this);
     this.files = new FilesStore(this);
     this.apiProxy = new ApiProxyStore(this);
-    followWork(this);
-
-    // A story is read in Activity, beside the picture.
-    this.story.subscribe((now, before) => {
-      const hasEnded = isStepping(before) && !isStepping(now);
-      if (hasEnded && this.lesson.state.phase !== 'list') this.view.showTab('card');
-
-      if (!isStepping(now) || isStepping(before)) return;
-      this.view.enlarge(undefined);
-      this.view.showTab('activity');
-    });
-    this.enlargeTerminalForEditors();
-  }
-
-  /** Not during "Show me": its diff is on the lesson's card, which the terminal covers on a phone. */
-  private enlargeTerminalForEditors(): void {
-    const { view } = this;
-    let restore: (() => void) | undefined;
-
-    this.terminal.subscribe(({ edits, active }) => {
-      if (edits[active] === undefined) {
-        restore?.();
-        restore = undefined;
-      } else if (restore === undefined && !this.lesson.state.isShowing) {
-        const { enlarged } = view.state;
-        restore = () => view.enlarge(enlarged);
-        view.showTab('terminal');
-        view.enlarge('terminal');
-      }
-    });
+    connectStores(this);
   }
 
   /**
@@ -178,6 +143,18 @@ export class Page {
   }
 }
 
-function storageIf(isAllowed: boolean, area: (() => Storage) | undefined): WebStorage {
-  return new WebStorage(() => (isAllowed ? area?.() : undefined));
-}
+/** Each field is read on demand. */
+const situationOf = (page: Page): Situation => ({
+  get isWide() {
+    return isWide();
+  },
+  get isInLesson() {
+    return page.lesson.state.phase !== 'list';
+  },
+  get hasCrashed() {
+    return page.run.state.phase === 'crashed';
+  },
+  get isWithoutPicture() {
+    return isWithoutPicture(page.lesson.state);
+  },
+});

@@ -15,8 +15,8 @@ import { ApplyDialog, ChangeDialog } from './ChangeDialog.tsx';
 import { CopyDialog } from './CopyDialog.tsx';
 import { ObjectCard } from './ObjectCard.tsx';
 import { Overview } from './Overview.tsx';
-import { useStoreState } from '../../store/store.ts';
-import { useStory, useView, usePage, useApps } from '../../store/use-page.ts';
+import { useStoreState } from '../../store/base/store.ts';
+import { useStory, useView, usePage } from '../../store/hooks/use-page.ts';
 import { Announcer } from '../Announcer.tsx';
 import { attachLabels } from './labels.ts';
 import css from './attach.module.css';
@@ -80,7 +80,7 @@ function Connections() {
 
   const having = (state: Connection['state']) =>
     [...cluster.cache.connections].filter(([, connection]) => connection.state === state);
-  const isApps = useApps(({ picture }) => picture === 'apps');
+  const isApps = useView(({ picture }) => picture === 'apps');
   const [lost] = having('lost');
   const forbidden = having('forbidden').map(([kind]) => kind);
   return (

@@ -8,7 +8,7 @@ import { Button } from '../../design/Button.tsx';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { Field, Fields } from '../../design/Field.tsx';
 import { AttachStore } from './attach-store.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { attachLabels } from './labels.ts';
 import panels from '../../panels/panels.module.css';
 import css from './attach.module.css';

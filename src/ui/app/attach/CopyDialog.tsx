@@ -9,7 +9,7 @@ import { useSay } from '../../i18n/say.ts';
 import { Button } from '../../design/Button.tsx';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { AttachStore } from './attach-store.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { useLanguage } from '../../i18n/set-up.ts';
 import { attachLabels } from './labels.ts';
 import panels from '../../panels/panels.module.css';

@@ -2,7 +2,7 @@
 // and YAML.
 import { useState } from 'react';
 import { X } from 'lucide-react';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import { getObject } from '#attach/api-client.ts';
 import { cordon, deletePod, restart, scale } from '#attach/changes.ts';
 import { compareNames } from '#attach/picture.ts';
@@ -10,12 +10,12 @@ import type { Kind, Target } from '#attach/resources.ts';
 import { useSay } from '../../i18n/say.ts';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { Field, Fields } from '../../design/Field.tsx';
-import { parseElementId } from '../../store/frame/view-store.ts';
 import { useCluster, AttachStore } from './attach-store.ts';
 import { Events, List, nodeRow, objectRow, podRow } from './lists.tsx';
 import type { Page } from '../../store/page.ts';
-import { useScene, usePage } from '../../store/use-page.ts';
+import { useScene, usePage } from '../../store/hooks/use-page.ts';
 import { attachLabels } from './labels.ts';
+import { parseElementId } from '../../store/workspace/element-id.ts';
 import panels from '../../panels/panels.module.css';
 import css from './attach.module.css';
 

@@ -6,12 +6,12 @@ import { compareNames } from '#attach/picture.ts';
 import { Button } from '../../design/Button.tsx';
 import { Field, Fields } from '../../design/Field.tsx';
 import { say, useSay } from '../../i18n/say.ts';
-import { tell } from '../../store/activity/story-navigation.ts';
+import { tell } from '../../store/commands/story-navigation.ts';
 import { useCluster, AttachStore } from './attach-store.ts';
 import { Events, List, nodeRow, objectRow, podRow, Row } from './lists.tsx';
 import { Problems } from '../../panels/story/Problems.tsx';
 import type { Page } from '../../store/page.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { attachLabels } from './labels.ts';
 import css from './attach.module.css';
 

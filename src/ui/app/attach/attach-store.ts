@@ -4,8 +4,8 @@ import { ClusterCache } from '#attach/cache.ts';
 import type { Change } from '#attach/changes.ts';
 import type { AttachSettings } from '#attach/settings.ts';
 import type { Page } from '../../store/page.ts';
-import { Store, useStoreState } from '../../store/store.ts';
-import { usePage } from '../../store/use-page.ts';
+import { Store, useStoreState } from '../../store/base/store.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { findAttachTag } from './attach-tag.ts';
 
 type Dialog = 'copy' | 'apply' | Change | undefined;

@@ -1,5 +1,5 @@
 // The labels of the page for a real cluster.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const attachLabels = defineTexts('attach:', {
   title: 'Your real cluster',

@@ -9,7 +9,7 @@ import {
 } from '#attach/cache.ts';
 import { rolloutOf } from '#attach/rollout.ts';
 import { useSay } from '../../i18n/say.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import type { Page } from '../../store/page.ts';
 import { attachLabels } from './labels.ts';
 import { useLanguage } from '../../i18n/set-up.ts';

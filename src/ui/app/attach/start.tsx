@@ -1,18 +1,19 @@
 // Starts the page for a real cluster: its UI text, its watches, and the session that feeds the
 // picture.
 import type { ReactNode } from 'react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { watchedKinds } from '#attach/cache.ts';
 import { reflect } from '#attach/reflector.ts';
+import { SocketTrial } from '#attach/socket-trial.ts';
 import { say } from '../../i18n/say.ts';
 import { replaceTexts } from '../../i18n/set-up.ts';
 import { listenToKeys } from '../shortcuts.ts';
-import { parseElementId } from '../../store/frame/view-store.ts';
 import { AttachStore } from './attach-store.ts';
 import { AttachedPage } from './AttachedPage.tsx';
 import type { Page } from '../../store/page.ts';
 import type { SessionPort } from '../../store/connection/watched-port.ts';
 import { attachLabels } from './labels.ts';
+import { parseElementId } from '../../store/workspace/element-id.ts';
 
 /** These replace labels that are only true of a simulation, such as "not started". */
 const instead = defineTexts('realCluster', {
@@ -67,11 +68,14 @@ export function startAttached(page: Page): ReactNode {
   if (window.top !== window) return <p role="alert">{say(attachLabels.framed())}</p>;
   document.title = `${cluster.settings.context} · Terrarium`;
   page.connect();
+
+  const sockets = new SocketTrial();
   for (const kind of watchedKinds)
     page.errors.catch(
       reflect(kind, cluster.cache.sink(kind), {
         base: cluster.apiBase,
         namespace: cluster.settings.namespace,
+        sockets,
       }),
     );
   setInterval(() => cluster.refresh(), refreshMs);

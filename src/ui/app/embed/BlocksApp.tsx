@@ -6,8 +6,8 @@ import { SceneFoot, SceneFrame } from '../../panels/story/SceneFrame.tsx';
 import { StoryPanel, usePanelSize } from '../../panels/story/StoryPanel.tsx';
 import { LiveMap } from '../../pictures/map/LiveMap.tsx';
 import { Picture } from '../../pictures/Picture.tsx';
-import { useStoreState } from '../../store/store.ts';
-import { usePage, useStory } from '../../store/use-page.ts';
+import { useStoreState } from '../../store/base/store.ts';
+import { usePage, useStory } from '../../store/hooks/use-page.ts';
 import { SceneCaption } from '../SceneCaption.tsx';
 import { TabBody } from '../frame/TabBody.tsx';
 import { BlockServer } from './block-server.ts';
@@ -37,8 +37,8 @@ export default function BlocksApp() {
         title={say(title)}
         link={hasChoice && <PictureChoice shown={picture} />}
         hasCloseUp={hasCloseUp}
-        // The map is inert during a story: it shows the past, so a power button would undo the
-        // blocks that ran later.
+        // The map is inert during a story: it shows the past, and a power button would act on the
+        // cluster as later blocks have left it.
         map={
           <div className={css.past} inert>
             <Picture quiet />

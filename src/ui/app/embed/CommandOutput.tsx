@@ -1,6 +1,6 @@
 // A scene's latest command and its output, for scenes without a terminal.
 import { withoutTerminalCodes } from '#tutorial/block-run.ts';
-import { useTerminal } from '../../store/use-page.ts';
+import { useTerminal } from '../../store/hooks/use-page.ts';
 import css from './embed.module.css';
 
 export function CommandOutput() {

@@ -1,11 +1,11 @@
 // The controls below the live map in the `components` figure.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { Button } from '../../design/Button.tsx';
 import { toggleComponent } from '../../figures/components.ts';
 import { useSay } from '../../i18n/say.ts';
 import { chipProcess, isControlPlanePart } from '../../pictures/map/machines/looks.ts';
 import { runLine } from '../../store/commands/actions.ts';
-import { usePage, useScene, useTerminal, useView } from '../../store/use-page.ts';
+import { usePage, useScene, useTerminal, useView } from '../../store/hooks/use-page.ts';
 import { FailureButtons } from '../frame/FailureButtons.tsx';
 import { SceneCaption } from '../SceneCaption.tsx';
 import { EmbedStore } from './embed-store.ts';

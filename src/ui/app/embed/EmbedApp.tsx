@@ -3,14 +3,14 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { ExternalLink, Play, RotateCcw } from 'lucide-react';
 import type { Run } from '#actions/run.ts';
-import { disasters } from '#scene/story/disasters.ts';
+import { disasters } from '#scene/tell/story/disasters.ts';
 import { Picture } from '../../pictures/Picture.tsx';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { Player } from '../../panels/player/Player.tsx';
 import { takeOffer } from '../../store/commands/actions.ts';
-import { openingRun } from '../../store/start/opening.ts';
-import { showDisasterScene, showFirstScene } from '../../store/start/first-scene.ts';
+import { openingRun } from '../../clusters/opening.ts';
+import { showDisasterScene, showFirstScene } from '../../clusters/first-scene.ts';
 import { FailureButtons } from '../frame/FailureButtons.tsx';
 import { SceneCaption } from '../SceneCaption.tsx';
 import { StoryPanel, usePanelSize } from '../../panels/story/StoryPanel.tsx';
@@ -26,9 +26,16 @@ import { useLessonTitle } from './use-lesson-title.ts';
 import { confineFocusAndScroll } from './confine.ts';
 import { EmbedStore } from './embed-store.ts';
 import { connectToHost } from './host.ts';
-import { invitesAction, type EmbedOptions } from '../../store/embed/embed-options.ts';
-import { useStoreState } from '../../store/store.ts';
-import { useApps, useRun, useScene, useStory, usePage } from '../../store/use-page.ts';
+import { invitesAction, type EmbedOptions } from '../../store/address/embed-options.ts';
+import { useStoreState } from '../../store/base/store.ts';
+import {
+  useApps,
+  useRun,
+  useScene,
+  useStory,
+  usePage,
+  useView,
+} from '../../store/hooks/use-page.ts';
 import { uiLabels } from '../../labels/ui.ts';
 import css from './embed.module.css';
 
@@ -52,14 +59,15 @@ export function EmbedApp({
   const lessonTitle = useLessonTitle();
   const hasWords = options.controls.some((name) => name === 'subtitle' || name === 'caption');
   // If the author specifies a picture, it's used at every step.
-  const mayHaveCloseUp = hasWords && page.apps.pinnedPicture === undefined;
+  const mayHaveCloseUp = hasWords && page.view.pinnedPicture === undefined;
   // Before the first step, the map fills the whole frame.
   const hasChoice =
     usePanelSize() === 'large' && hasBegun && mayHaveCloseUp && failure === undefined;
   const picture = useStory((state) => state.picture ?? 'map');
   const hasCloseUp = hasChoice && picture === 'close-up';
+  const isApps = useView((view) => view.picture === 'apps');
   const hasNoApplication = useApps(
-    ({ picture, spaces }) => picture === 'apps' && spaces.every(({ isSystem }) => isSystem),
+    ({ spaces }) => isApps && spaces.every(({ isSystem }) => isSystem),
   );
   // Undefined until the page has looked for a recorded picture.
   const [firstRun, setFirstRun] = useState<Run>();

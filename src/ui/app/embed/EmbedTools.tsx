@@ -1,6 +1,6 @@
 // A live cluster's terminal and editor: side by side, or one at a time in a narrow frame.
 import { useState } from 'react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { FileBar } from '../../panels/editor/FileControls.tsx';

@@ -3,11 +3,11 @@ import { isAutomatic } from '#actions/automatic-line.ts';
 import type { Command } from '#actions/command.ts';
 import { findCredentials } from '#actions/credentials.ts';
 import type { Run } from '#actions/run.ts';
-import { defineTexts } from '#actions/text.ts';
-import { shortMachine } from '#scene/history/names.ts';
+import { defineTexts } from '#text/text.ts';
+import { shortMachine } from '#scene/record/names.ts';
 import { Power, SquareTerminal } from 'lucide-react';
 import { useSay } from '../../i18n/say.ts';
-import { useRun } from '../../store/use-page.ts';
+import { useRun } from '../../store/hooks/use-page.ts';
 import css from './embed.module.css';
 
 const texts = defineTexts('introduction', {
@@ -26,9 +26,9 @@ type Step = Extract<Command, { do: 'run' | 'power' }>;
 function isListed(command: Command): command is Step {
   if (command.do !== 'run') return command.do === 'power';
 
-  const { secrets, places } = findCredentials([{ text: command.line }]);
+  const { secrets, values } = findCredentials([{ text: command.line }]);
   return (
-    command.line.trim() !== '' && !isAutomatic(command.line) && secrets.length + places.length === 0
+    command.line.trim() !== '' && !isAutomatic(command.line) && secrets.length + values.length === 0
   );
 }
 

@@ -1,10 +1,10 @@
 // A shared cluster opens paused where its author left it. This tells the reader what they can do.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { retell } from '../../store/activity/story-navigation.ts';
-import { useStoreState } from '../../store/store.ts';
-import { usePage, useRun } from '../../store/use-page.ts';
+import { retell } from '../../store/commands/story-navigation.ts';
+import { useStoreState } from '../../store/base/store.ts';
+import { usePage, useRun } from '../../store/hooks/use-page.ts';
 import css from './embed.module.css';
 
 const texts = defineTexts('invitation', {
@@ -21,7 +21,8 @@ export function Invitation({ canStep }: { readonly canStep: boolean }) {
   const root = useStoreState(page.activity, ({ entries }) => entries.at(-1)?.root);
 
   const resume = () => {
-    if (page.apps.pinnedPicture === undefined) page.apps.showPicture('machines');
+    if (page.view.pinnedPicture === undefined)
+      page.view.report({ type: 'pictureChosen', picture: 'machines' });
     page.session.control({ control: 'play' });
   };
 

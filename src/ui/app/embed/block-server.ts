@@ -6,10 +6,10 @@ import type { Cluster, Reader } from '#tutorial/context.ts';
 import { Runner } from '#tutorial/runner.ts';
 import { setUp } from '#tutorial/setup.ts';
 import { Fetcher } from '../../panels/terminal/fetch-addresses.ts';
-import { messageOf } from '../../store/errors.ts';
+import { messageOf } from '../../store/base/errors.ts';
 import type { Page } from '../../store/page.ts';
-import { leaveStory, retell } from '../../store/activity/story-navigation.ts';
-import { idOf, placeOf, type TerminalId } from '../../store/terminal/terminal-store.ts';
+import { leaveStory, retell } from '../../store/commands/story-navigation.ts';
+import { idOf, placeOf, type TerminalId } from '../../store/mirror/terminal-store.ts';
 import type { FromFrame, PageFacts, Question, Reply, ToFrame } from './blocks/messages.ts';
 import { say } from '../../i18n/say.ts';
 import { texts } from './blocks/texts.ts';
@@ -30,7 +30,7 @@ function clusterOf(page: Page): Cluster {
     nowMs: () => performance.now(),
     tick: () => sleep(tickMs),
     async send(command, options) {
-      // Leave the story first. It shows the past, where a command would fork the run.
+      // An open story would hold the clock, and hide what the block does.
       leaveStory(page);
       if (command.do === 'run' && !options?.isBackground) page.terminal.choose(idOf(command));
       return (await page.session.command(command)).event;

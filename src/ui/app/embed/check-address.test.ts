@@ -1,6 +1,6 @@
 // Tests that an embed reports its first invalid attribute.
 import { expect, test } from 'vitest';
-import { parseAddress } from '../../store/start/address.ts';
+import { parseAddress } from '../../store/address/address.ts';
 import { findAddressProblem } from './check-address.ts';
 
 const problemOf = (query: string) =>

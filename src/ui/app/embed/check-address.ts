@@ -4,8 +4,8 @@ import { presetNames } from '#actions/run.ts';
 import { mistakes } from '#scripted/texts.ts';
 import { maxPageNodes } from '#session/run/opening.ts';
 import { say } from '../../i18n/say.ts';
-import type { Address } from '../../store/start/address.ts';
-import { controlNames } from '../../store/embed/embed-options.ts';
+import type { Address } from '../../store/address/address.ts';
+import { controlNames } from '../../store/address/embed-options.ts';
 
 const choices: Readonly<Record<string, readonly string[]>> = {
   preset: presetNames,
@@ -61,7 +61,7 @@ export async function checkMoment({ hash }: Address): Promise<void> {
 
   const [{ decodeLink, trimLink }, { problemText }] = await Promise.all([
     import('#session/links/link.ts'),
-    import('../../store/start/read-run.ts'),
+    import('../../clusters/read-run.ts'),
   ]);
   const { value, problems } = decodeLink(trimLink(hash.slice('#run='.length)));
   if (value === undefined) throw new Error(`moment: ${problems.map(problemText).join(' ')}`);

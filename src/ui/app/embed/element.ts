@@ -1,6 +1,6 @@
 // The entry point of `embed.js`, the only code that runs in the article. It defines
 // `<terrarium-scene>`, which wraps an iframe (docs/embedding-reference.md), and starts the runnable blocks.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import {
   clusterAttributes,
   findUnknownAttribute,
@@ -10,7 +10,7 @@ import {
 import { dedent, parseBlock } from '#tutorial/block.ts';
 import { settingNames } from '../../figures/setting-names.ts';
 import type { Say } from '../../i18n/say.ts';
-import type { SceneCommand, SceneEvent } from '../../store/embed/embed-messages.ts';
+import type { SceneCommand, SceneEvent } from '../../store/address/embed-messages.ts';
 import { element } from './blocks/dom.ts';
 import { findPageBlocks } from './blocks/find-blocks.ts';
 import { startFromScript } from './blocks/from-script.ts';

@@ -1,15 +1,15 @@
 // The lifecycle of an embedded scene. It starts once, can restart, and pauses while it isn't
 // visible.
 import { openAddress } from '../open-address.ts';
-import { openingRun } from '../../store/start/opening.ts';
+import { openingRun } from '../../clusters/opening.ts';
 import { prefersReducedMotion } from '../../design/media.ts';
 import { componentsStart } from '../../figures/components.ts';
-import type { RunToOpen } from '../../store/start/read-run.ts';
-import { Store } from '../../store/store.ts';
+import type { RunToOpen } from '../../clusters/read-run.ts';
+import { Store } from '../../store/base/store.ts';
 import type { Page } from '../../store/page.ts';
-import { messageOf } from '../../store/errors.ts';
-import { runThenTell } from '../../store/activity/run-then-explain.ts';
-import { leaveStory } from '../../store/activity/story-navigation.ts';
+import { messageOf } from '../../store/base/errors.ts';
+import { runThenTell } from '../../store/commands/run-then-explain.ts';
+import { leaveStory } from '../../store/commands/story-navigation.ts';
 import { checkMoment, findAddressProblem } from './check-address.ts';
 
 export interface EmbedState {

@@ -1,8 +1,8 @@
 // The translations of `embed.js`. They're in a script beside it, which only an article in that
 // language loads (scripts/bundle/standalone-scripts.ts).
-import { addCatalog, catalogOf, type Catalog } from '#actions/catalogs.ts';
-import type { Language } from '#actions/languages.ts';
-import { particleFormats, renderText } from '#actions/render-text.ts';
+import { addCatalog, catalogOf, type Catalog } from '#text/catalogs.ts';
+import type { Language } from '#text/languages.ts';
+import { particleFormats, renderText } from '#text/render-text.ts';
 import type { Say } from '../../i18n/say.ts';
 import { languageAround } from './host-page.ts';
 

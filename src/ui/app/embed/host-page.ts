@@ -1,8 +1,8 @@
 // Reads the host page's theme and language, and downloads its files.
 import { isChartArchive } from '#actions/home.ts';
-import { languageOf } from '#actions/languages.ts';
-import { textOfBytes } from '#api/meta/byte-text.ts';
-import type { Language, Theme } from '../../store/frame/stored-settings.ts';
+import { languageOf } from '#text/languages.ts';
+import { textOfBytes } from '#lib/byte-text.ts';
+import type { Language, Theme } from '../../storage/settings.ts';
 
 /** Every site marks its theme differently, but a dark one always has light text. */
 export function themeAround(element: Element): Theme {

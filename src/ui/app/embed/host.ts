@@ -1,18 +1,18 @@
 // The embedded page's end of the postMessage interface. Only the parent window can send commands.
 import { say } from '../../i18n/say.ts';
-import { goToStep } from '../../store/activity/go-to-step.ts';
+import { goToStep } from '../../store/commands/go-to-step.ts';
 import {
   nextStep,
   pauseAt,
   previousStep,
   settledStory,
-} from '../../store/activity/story-navigation.ts';
+} from '../../store/commands/story-navigation.ts';
 import { EmbedStore } from './embed-store.ts';
 import {
   parseCommand,
   type SceneCommand,
   type SceneEvent,
-} from '../../store/embed/embed-messages.ts';
+} from '../../store/address/embed-messages.ts';
 import { proseOf } from '../../store/lesson/lesson-library.ts';
 import type { Page } from '../../store/page.ts';
 

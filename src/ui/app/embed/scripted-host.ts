@@ -1,9 +1,9 @@
 // When a scripted scene starts and plays, and its end of the postMessage interface.
 import { prefersReducedMotion } from '../../design/media.ts';
 import type { Projector } from '../../pictures/scripted/projector.ts';
-import type { SceneCommand, SceneEvent } from '../../store/embed/embed-messages.ts';
+import type { SceneCommand, SceneEvent } from '../../store/address/embed-messages.ts';
 import type { Page } from '../../store/page.ts';
-import { Store } from '../../store/store.ts';
+import { Store } from '../../store/base/store.ts';
 import { listenToHost, post } from './host.ts';
 
 interface ScriptedState {

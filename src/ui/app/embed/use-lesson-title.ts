@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import type { Lesson } from '#lesson/lesson.ts';
 import { proseOf } from '../../store/lesson/lesson-library.ts';
 import type { Page } from '../../store/page.ts';
-import { usePage, useSettings } from '../../store/use-page.ts';
+import { usePage, useSettings } from '../../store/hooks/use-page.ts';
 
 async function findLesson(page: Page): Promise<Lesson | undefined> {
   const { lesson, lessonFiles } = page.address;

@@ -5,8 +5,8 @@ import { IconButton } from '../../design/Button.tsx';
 import { Part } from '../../design/Part.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { CourseLoading } from '../../panels/learn/CourseLoading.tsx';
-import { isInExam } from '../../store/lesson/lesson-state.ts';
-import { useLesson, usePage, useRun, useView } from '../../store/use-page.ts';
+import { isInExam } from '../../store/lesson/lesson-store.ts';
+import { useLesson, usePage, useRun, useView } from '../../store/hooks/use-page.ts';
 import { Problem } from '../Problem.tsx';
 import { texts } from './texts.ts';
 import css from './frame.module.css';
@@ -19,7 +19,7 @@ const LessonPanel = lazy(() =>
 export function useCardName(): 'crash' | 'lesson' | undefined {
   const hasStopped = useRun(({ phase }) => phase === 'crashed' || phase === 'unsupported');
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
-  const isCourseOpen = useView(({ card }) => card === 'lessons');
+  const isCourseOpen = useView(({ mode }) => mode === 'learn');
   if (hasStopped) return 'crash';
   return isInLesson || isCourseOpen ? 'lesson' : undefined;
 }
@@ -32,7 +32,7 @@ export function Card() {
   if (useCardName() === 'crash') return <Problem />;
 
   const leave = async () =>
-    (await import('../../panels/lesson/lesson-store.ts')).returnToWorkspace(page);
+    (await import('../../panels/lesson/lesson-player.ts')).returnToWorkspace(page);
 
   return (
     <Part name="lesson" loading={<CourseLoading />}>

@@ -6,11 +6,11 @@ import { Part } from '../../design/Part.tsx';
 import { Player } from '../../panels/player/Player.tsx';
 import { Picture } from '../../pictures/Picture.tsx';
 import { nothingCovered } from '../../pictures/stage.ts';
-import { useIsAtLearn, useNeedsTerminal } from '../../store/lesson/lesson-controls.ts';
-import { isWithoutPicture } from '../../store/lesson/lesson-state.ts';
-import { isStepping } from '../../store/activity/story-store.ts';
-import { columnTabs, frontOf, lowerTabs, type Tab } from '../../store/frame/tabs.ts';
-import { useApps, useLesson, usePage, useStory, useView } from '../../store/use-page.ts';
+import { useIsAtLearn, useNeedsTerminal } from '../../store/hooks/lesson-controls.ts';
+import { isWithoutPicture } from '../../store/lesson/lesson-store.ts';
+import { isStepping } from '../../store/mirror/story-store.ts';
+import { columnTabs, frontOf, lowerTabs, type Tab } from '../../store/workspace/tabs.ts';
+import { useLesson, usePage, useStory, useView } from '../../store/hooks/use-page.ts';
 import { Caption } from '../Caption.tsx';
 import { Notices } from '../Notices.tsx';
 import { TopBar } from '../TopBar.tsx';
@@ -189,7 +189,7 @@ const Stage = memo(function Stage() {
     ({ recent, isCollapsed }) =>
       !isCollapsed && frontOf(recent, hasDock ? columnTabs : lowerTabs) === 'activity',
   );
-  const spare = useApps(({ picture }) => (picture === 'apps' ? appsButtonsHeight : 0));
+  const spare = useView(({ picture }) => (picture === 'apps' ? appsButtonsHeight : 0));
   const isFreePlay = useCardName() === undefined;
 
   return (

@@ -1,12 +1,12 @@
 // The row of buttons that break the cluster.
 import { Power, Scissors, X } from 'lucide-react';
-import type { MachineRecord } from '#scene/history/records.ts';
+import type { MachineRecord } from '#scene/record/records.ts';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { partition } from '../../store/commands/actions.ts';
-import { useLessonControls } from '../../store/lesson/lesson-controls.ts';
+import { useLessonControls } from '../../store/hooks/lesson-controls.ts';
 import { powerOffNext } from '../../panels/story/power-off-next.ts';
-import { useLesson, usePage, useScene, useView } from '../../store/use-page.ts';
+import { useLesson, usePage, useScene, useView } from '../../store/hooks/use-page.ts';
 import { texts } from './texts.ts';
 import { uiLabels } from '../../labels/ui.ts';
 import css from './frame.module.css';

@@ -2,18 +2,18 @@
 // card, and the picture's height on a phone.
 import { useLayoutEffect, useRef, useState, type CSSProperties, type RefObject } from 'react';
 import { X } from 'lucide-react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { manifestHeightAt, pictureHeightAt } from '#lesson/picture-height.ts';
 import { IconButton } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { terminalHeight, useZoom } from '../../panels/lesson/steps/use-room.ts';
-import { columnTabs, frontOf } from '../../store/frame/tabs.ts';
-import { useLessonControls, useNeedsTerminal } from '../../store/lesson/lesson-controls.ts';
-import { useLesson, usePage, useView } from '../../store/use-page.ts';
+import { columnTabs, frontOf } from '../../store/workspace/tabs.ts';
+import { useLessonControls, useNeedsTerminal } from '../../store/hooks/lesson-controls.ts';
+import { useLesson, usePage, useView } from '../../store/hooks/use-page.ts';
 import { OtherTab, Pane } from './Pane.tsx';
 import { useHasPlayer, useIsExplaining, useTabs } from './use-tabs.ts';
 import { deskLabels } from '../../labels/desk.ts';
-import { leaveStory } from '../../store/activity/story-navigation.ts';
+import { leaveStory } from '../../store/commands/story-navigation.ts';
 import css from './lesson-frame.module.css';
 
 const texts = defineTexts('lessonFrame', {
@@ -102,7 +102,9 @@ export function ToolPane() {
   const closeButton = (
     <IconButton
       label={say(texts.close())}
-      onClick={() => (isExplaining ? leaveStory(page) : page.view.showTab('card'))}
+      onClick={() =>
+        isExplaining ? leaveStory(page) : page.view.report({ type: 'tabChosen', tab: 'card' })
+      }
       data-close-tool
     >
       <X size={16} />

@@ -5,13 +5,13 @@ import { Maximize2, Minimize2, X } from 'lucide-react';
 import { IconButton } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { FileButtons, FileMenu, FileName } from '../../panels/editor/FileControls.tsx';
-import { showPanel } from '../../store/frame/show-panel.ts';
-import { useShownProblems } from '../../store/picture/shown-problems.ts';
-import { frontOf, type Tab } from '../../store/frame/tabs.ts';
-import { TabShownContext } from '../../store/connection/use-answer.ts';
-import { useActivity, usePage, useTerminal, useView } from '../../store/use-page.ts';
+import { useShownProblems } from '../../store/hooks/shown-problems.ts';
+import { frontOf, type Tab } from '../../store/workspace/tabs.ts';
+import { TabShownContext } from '../../store/hooks/use-answer.ts';
+import { useActivity, usePage, useTerminal, useView } from '../../store/hooks/use-page.ts';
 import { TabBody, TerminalButtons } from './TabBody.tsx';
 import { tabNames, texts } from './texts.ts';
+import { chooseTab } from '../../store/commands/show-panel.ts';
 import css from './frame.module.css';
 
 interface PaneProps {
@@ -57,7 +57,9 @@ export function Pane({ tabs, isFolded = false, isEnlarged, children, closeButton
         {front !== 'details' && (front !== 'closeup' || isEnlarged) && isEnlarged !== undefined && (
           <IconButton
             label={say(isEnlarged ? texts.restore() : texts.enlarge())}
-            onClick={() => view.enlarge(isEnlarged ? undefined : front)}
+            onClick={() =>
+              view.report({ type: 'paneEnlarged', tab: isEnlarged ? undefined : front })
+            }
             data-enlarge
           >
             {isEnlarged ? <Minimize2 size={15} /> : <Maximize2 size={15} />}
@@ -90,7 +92,7 @@ function DismissCloseUp() {
   const dismiss = () => {
     // This button is about to go away.
     document.querySelector<HTMLElement>('[data-tab="closeup"]')?.focus();
-    view.dismissCloseUp();
+    view.report({ type: 'closeUpDismissed' });
   };
 
   return (
@@ -158,7 +160,7 @@ export function TabButton({ tab, isShown, children }: TabButtonProps) {
       className={css.tabButton}
       aria-pressed={isShown}
       title={hasNews ? say(texts.news()) : undefined}
-      onClick={() => showPanel(page, tab)}
+      onClick={() => chooseTab(page, tab)}
       data-tab={tab}
       data-news={hasNews}
     >

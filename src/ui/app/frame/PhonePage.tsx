@@ -10,10 +10,10 @@ import { Player } from '../../panels/player/Player.tsx';
 import { PictureChoice } from '../../panels/story/PictureChoice.tsx';
 import { MachineStrip } from '../../pictures/MachineStrip.tsx';
 import { Picture } from '../../pictures/Picture.tsx';
-import { isWithoutPicture } from '../../store/lesson/lesson-state.ts';
-import { isStepping } from '../../store/activity/story-store.ts';
-import { frontOf, lowerTabs, type Tab } from '../../store/frame/tabs.ts';
-import { useApps, useLesson, useStory, useView } from '../../store/use-page.ts';
+import { isWithoutPicture } from '../../store/lesson/lesson-store.ts';
+import { isStepping } from '../../store/mirror/story-store.ts';
+import { frontOf, lowerTabs, type Tab } from '../../store/workspace/tabs.ts';
+import { useLesson, useStory, useView } from '../../store/hooks/use-page.ts';
 import { Caption } from '../Caption.tsx';
 import { HealthLine } from '../HealthLine.tsx';
 import { Past } from '../Past.tsx';
@@ -23,7 +23,7 @@ import { CloseDetails, Pane, TabButton, TabStack } from './Pane.tsx';
 import { tabNames, texts } from './texts.ts';
 import { useTabs } from './use-tabs.ts';
 import css from './frame.module.css';
-import { useLessonControls } from '../../store/lesson/lesson-controls.ts';
+import { useLessonControls } from '../../store/hooks/lesson-controls.ts';
 import { Button } from '../../design/Button.tsx';
 import { useIsSideways } from '../../design/wide.ts';
 import { useTyping } from './use-typing.ts';
@@ -109,7 +109,7 @@ function useArrangement(front: Tab) {
     openStory?.closeUp === undefined ? 'map' : picture,
   );
   const prefersMap = useStory((state) => state.picture === 'map');
-  const isSequence = useApps((state) => state.isSequence);
+  const isSequence = useView((state) => state.isSequence);
 
   const isAtStep = hasStory && front === 'activity';
   const hasCloseUp = isAtStep && picture === 'close-up' && !isSequence;

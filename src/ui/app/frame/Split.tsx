@@ -2,8 +2,9 @@
 import { Fragment, useMemo, type ReactNode } from 'react';
 import { Group, Panel, Separator, useDefaultLayout, type PanelProps } from 'react-resizable-panels';
 import { useSay } from '../../i18n/say.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { deskLabels } from '../../labels/desk.ts';
+import { paneSizes } from '../../storage/registry.ts';
 import css from './frame.module.css';
 
 interface Pane extends Pick<
@@ -32,8 +33,8 @@ export function Split({ id, orientation, panes }: Props) {
   const say = useSay();
   const storage = useMemo(
     () => ({
-      getItem: (key: string) => page.preferences.read(key) ?? null,
-      setItem: (key: string, value: string) => page.preferences.write(key, value),
+      getItem: (key: string) => page.storage.read(paneSizes(key)) ?? null,
+      setItem: (key: string, value: string) => page.storage.write(paneSizes(key), value),
     }),
     [page],
   );

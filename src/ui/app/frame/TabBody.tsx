@@ -4,7 +4,7 @@ import { onDemand } from '../../design/on-demand.tsx';
 import { Part } from '../../design/Part.tsx';
 import { Activity } from '../../panels/activity/Activity.tsx';
 import { FilesPanel } from '../../panels/editor/FilesPanel.tsx';
-import type { Tab } from '../../store/frame/tabs.ts';
+import type { Tab } from '../../store/workspace/tabs.ts';
 import { Card } from './Card.tsx';
 
 const loadTerminal = () => import('../../panels/terminal/TerminalPanel.tsx');

@@ -1,5 +1,5 @@
 // The words of the frame.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const tabNames = defineTexts('tab', {
   card: 'Lesson',

@@ -1,10 +1,10 @@
 // The tabs and controls that exist right now. A lesson hides those that it hasn't introduced.
-import { useLessonControls } from '../../store/lesson/lesson-controls.ts';
-import { isInExam, isWithoutPicture } from '../../store/lesson/lesson-state.ts';
-import { useShownProblems } from '../../store/picture/shown-problems.ts';
-import { isStepping } from '../../store/activity/story-store.ts';
-import { columnTabs, frontOf, allTabs, type Tab } from '../../store/frame/tabs.ts';
-import { useActivity, useApps, useLesson, useStory, useView } from '../../store/use-page.ts';
+import { useLessonControls } from '../../store/hooks/lesson-controls.ts';
+import { isInExam, isWithoutPicture } from '../../store/lesson/lesson-store.ts';
+import { useShownProblems } from '../../store/hooks/shown-problems.ts';
+import { isStepping } from '../../store/mirror/story-store.ts';
+import { columnTabs, frontOf, allTabs, type Tab } from '../../store/workspace/tabs.ts';
+import { useActivity, useLesson, useStory, useView } from '../../store/hooks/use-page.ts';
 import { useCardName } from './Card.tsx';
 import { useIsWide } from '../../design/wide.ts';
 
@@ -25,7 +25,7 @@ export function useTabs(): readonly Tab[] {
   const isWide = useIsWide();
   const hasFault = useActivity(({ outcome }) => outcome.closeUp !== undefined);
   // One close-up at a time: this one has taken the map's place.
-  const hasOtherCloseUp = useApps(({ closeUp }) => closeUp !== undefined);
+  const hasOtherCloseUp = useView(({ closeUp }) => closeUp !== undefined);
   const mayShowFault = hasFault && isWide && !hasCard && !hasOtherCloseUp;
 
   const exists: Record<Tab, boolean> = {

@@ -2,7 +2,7 @@
 // An on-screen keyboard doesn't resize the window. It only shrinks the visual viewport.
 import { useEffect, useState, type RefObject } from 'react';
 import { shortHeight } from '../../design/wide.ts';
-import type { Tab } from '../../store/frame/tabs.ts';
+import type { Tab } from '../../store/workspace/tabs.ts';
 
 const fields = ':is([data-terminal], [data-editor]) :is(textarea, input, [contenteditable])';
 /** In pixels. A browser's own bars, which come and go, are lower than this. */

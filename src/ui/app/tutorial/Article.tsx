@@ -4,7 +4,7 @@ import { Fragment, jsx, jsxs } from 'react/jsx-runtime';
 import { toJsxRuntime, type Components } from 'hast-util-to-jsx-runtime';
 import { say } from '../../i18n/say.ts';
 import { sourceOf } from '../../panels/terminal/addresses.ts';
-import { useStoreState } from '../../store/store.ts';
+import { useStoreState } from '../../store/base/store.ts';
 import { parseInWorker, type ParseOutcome } from './parse-in-worker.ts';
 import { decodeUrlPart, idPrefix, isMarkdown, type Tutorial } from './source.ts';
 import { texts } from './texts.ts';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
 import { Button } from '../../design/Button.tsx';
 import { say } from '../../i18n/say.ts';
-import { useStoreState } from '../../store/store.ts';
+import { useStoreState } from '../../store/base/store.ts';
 import { Article } from './Article.tsx';
 import { listChapters, repositoryOf, tutorialUrl } from './source.ts';
 import { texts } from './texts.ts';

@@ -1,5 +1,5 @@
 // The UI text for the Markdown tutorial page.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const texts = defineTexts('tutorial', {
   title: 'Run a Kubernetes tutorial',

@@ -1,8 +1,8 @@
 // The open Markdown tutorial, and the files that came with it.
 import * as v from 'valibot';
 import type { HomeFile } from '#actions/command.ts';
-import type { Sentence } from '#actions/text.ts';
-import { Store } from '../../store/store.ts';
+import type { Sentence } from '#text/text.ts';
+import { Store } from '../../store/base/store.ts';
 import { fetchText } from '../embed/host-page.ts';
 import { findAbove, listChapters, repositoryOf, tutorialUrl, type Tutorial } from './source.ts';
 import { texts } from './texts.ts';

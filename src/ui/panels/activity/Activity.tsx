@@ -1,13 +1,13 @@
 // The Activity tab: what the user did and what came of it. The welcome is its empty state.
 import { onDemand } from '../../design/on-demand.tsx';
-import { isStepping } from '../../store/activity/story-store.ts';
-import { useActivity, usePage, useRun, useStory } from '../../store/use-page.ts';
+import { isStepping } from '../../store/mirror/story-store.ts';
+import { useActivity, usePage, useRun, useStory } from '../../store/hooks/use-page.ts';
 import { contentOf } from './content.ts';
 import { Entries } from './Entries.tsx';
 import { Welcome } from './Welcome.tsx';
 import css from './activity.module.css';
 import { useSay } from '../../i18n/say.ts';
-import { canUndo } from '../../store/player/controls.ts';
+import { canUndo } from '../../store/commands/player-controls.ts';
 import { texts } from './texts.ts';
 import { pageLabels } from '../../labels/page.ts';
 

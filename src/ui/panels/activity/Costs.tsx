@@ -1,9 +1,9 @@
 // What an entry cost the visitors. It stays visible when the entry is closed, so that two attempts compare.
 import { Fragment } from 'react';
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 import type { Entry } from '#session/protocol.ts';
 import { useSay } from '../../i18n/say.ts';
-import { usePage, useActivity } from '../../store/use-page.ts';
+import { usePage, useActivity } from '../../store/hooks/use-page.ts';
 import { StoppedAt } from './StoppedAt.tsx';
 import css from './activity.module.css';
 import { describeCost, sharesCost } from './cost-sentence.ts';

@@ -6,17 +6,17 @@ import { minutesAndSeconds } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
 import { usePreloadedCloseUps } from '../../pictures/PageCloseUp.tsx';
 import { takeOffer } from '../../store/commands/actions.ts';
-import { entryOf } from '../../store/activity/activity-store.ts';
-import { leaveStory, retell } from '../../store/activity/story-navigation.ts';
-import { useActivity, usePage, useRun, useStory } from '../../store/use-page.ts';
+import { entryOf } from '../../store/mirror/activity-store.ts';
+import { leaveStory, retell } from '../../store/commands/story-navigation.ts';
+import { useActivity, usePage, useRun, useStory } from '../../store/hooks/use-page.ts';
 import { useIsReplay } from '../player/use-is-replay.ts';
 import { Costs } from './Costs.tsx';
 import { Log, Steps } from './Lines.tsx';
 import { texts } from './texts.ts';
 import { useFollowOpenEntry } from './use-follow-open-entry.ts';
 import css from './activity.module.css';
-import type { Sentence } from '#actions/text.ts';
-import { shortMachine } from '#scene/history/names.ts';
+import type { Sentence } from '#text/text.ts';
+import { shortMachine } from '#scene/record/names.ts';
 import { Outcome } from './Outcome.tsx';
 
 /** Older entries are drawn on request, so that a long visit stays as quick as a short one. */

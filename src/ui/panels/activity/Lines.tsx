@@ -4,18 +4,18 @@ import type { Entry, LogLine } from '#session/protocol.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { minutesAndSeconds, span } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
-import { tell } from '../../store/activity/story-navigation.ts';
-import type { EventId } from '../../store/types.ts';
-import { usePage, useRun, useStory } from '../../store/use-page.ts';
+import { tell } from '../../store/commands/story-navigation.ts';
+import type { EventId } from '../../store/base/types.ts';
+import { usePage, useRun, useStory } from '../../store/hooks/use-page.ts';
 import { QuotedSettings } from '../../pictures/problems/QuotedSettings.tsx';
 import { OpenStep } from '../story/StoryPanel.tsx';
 import { NextAction } from './Links.tsx';
 import { texts } from './texts.ts';
 import { useIsShortPhone, useIsWide } from '../../design/wide.ts';
 import css from './activity.module.css';
-import type { Chapter } from '#scene/story/chapters.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
 import { ChapterNumber } from '../../design/ChapterNumber.tsx';
-import { beatTitle } from '#scene/story/beats.ts';
+import { beatTitle } from '#scene/tell/story/beats.ts';
 
 interface LineProps {
   readonly root: EventId;

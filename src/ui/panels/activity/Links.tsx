@@ -1,18 +1,17 @@
 // The links of the open entry: where to look, which follow its outcome, and the one thing to try next.
 import { useEffect, useState } from 'react';
+import { addOnsFile } from '#actions/automatic-line.ts';
 import type { Entry } from '#session/protocol.ts';
 import { useSay } from '../../i18n/say.ts';
 import { AddedAddOns, AddOnOffer } from '../../pictures/problems/AddOnOffer.tsx';
 import { takeOffer } from '../../store/commands/actions.ts';
 import { isApplyLine } from '../../store/commands/add-ons.ts';
 import { pathOf } from '../../store/files/files-store.ts';
-import { showPanel } from '../../store/frame/show-panel.ts';
-import { useShownProblems } from '../../store/picture/shown-problems.ts';
-import { useActivity, useApps, useLesson, usePage, useScene } from '../../store/use-page.ts';
+import { useShownProblems } from '../../store/hooks/shown-problems.ts';
+import { useActivity, useApps, useLesson, usePage, useScene } from '../../store/hooks/use-page.ts';
 import { useMarks } from '../editor/marks-store.ts';
 import {
   harderFailure,
-  isNewSince,
   isOnlyMasterOff,
   siteToOpen,
   unvisitedService,
@@ -21,12 +20,13 @@ import { useFirstStep } from '../story/use-first-step.ts';
 import { nextActionOf, suggestionOf } from './next-action.ts';
 import { texts } from './texts.ts';
 import css from './activity.module.css';
-import { findOnMap, type MapOffer } from '../../store/picture/show-on-map.ts';
-import type { Sentence } from '#actions/text.ts';
-import { parseRef } from '#scene/view/catalog.ts';
+import { findOnMap, type MapOffer } from '../../store/commands/show-on-map.ts';
+import type { Sentence } from '#text/text.ts';
+import { parseRef } from '#scene/model/catalog.ts';
 import { sendVisitors } from '../../store/commands/requests.ts';
 import { powerOffNext } from '../story/power-off-next.ts';
-import type { Site } from '#scene/view/sites.ts';
+import type { Site } from '#scene/model/sites.ts';
+import { chooseTab } from '../../store/commands/show-panel.ts';
 
 interface LinksProps {
   readonly entry: Entry;
@@ -81,12 +81,16 @@ export function NextAction({ entry, isCaughtUp }: LinksProps) {
 }
 
 /** The front door of the app that the entry applied. The first visit has its own suggestions. */
-function useAppliedSite({ line, atMs, end }: Entry): Site | undefined {
-  const all = useApps((apps) => apps.sites);
-  // After a rejection, an app that was there before has nothing to do with this entry.
-  const sites = end?.failure ? all.filter((each) => isNewSince(each, atMs)) : all;
+function useAppliedSite(entry: Entry): Site | undefined {
+  const sites = useApps((apps) => apps.sites);
+  // What the page adds belongs to the app that was applied before.
+  const applying = useActivity(({ entries }) =>
+    entry.line.includes(addOnsFile)
+      ? entries.findLast(({ line }) => isApplyLine(line) && !line.includes(addOnsFile))
+      : entry,
+  );
   const site = useScene((scene) =>
-    isApplyLine(line) ? siteToOpen(scene, sites, atMs) : undefined,
+    applying && isApplyLine(entry.line) ? siteToOpen(scene, sites, applying) : undefined,
   );
 
   return useFirstStep() && site?.service === 'Service/default/hello' ? undefined : site;
@@ -159,7 +163,7 @@ function GoToLine({ file }: { readonly file: string }) {
   if (note === undefined) return null;
 
   const go = () => {
-    showPanel(page, 'files');
+    page.view.report({ type: 'fileOpened' });
     page.files.goTo(note.line, note.column);
   };
 
@@ -177,7 +181,7 @@ function Evidence({ entry }: { readonly entry: Entry }) {
   const hasFailed = entry.end?.failure !== undefined;
 
   return (
-    <button type="button" onClick={() => showPanel(page, hasFailed ? 'terminal' : 'problems')}>
+    <button type="button" onClick={() => chooseTab(page, hasFailed ? 'terminal' : 'problems')}>
       {say(hasFailed ? texts.output() : texts.problems())}
     </button>
   );

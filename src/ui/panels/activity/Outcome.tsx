@@ -2,14 +2,14 @@
 import type { Entry } from '#session/protocol.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { useActivity, useRun } from '../../store/use-page.ts';
-import { useHidesProblems } from '../../store/picture/shown-problems.ts';
+import { useActivity, useRun } from '../../store/hooks/use-page.ts';
+import { useHidesProblems } from '../../store/hooks/shown-problems.ts';
 import { visitorsWay } from '../story/first-offer.ts';
 import { Costs } from './Costs.tsx';
 import { NextAction, OutcomeLinks } from './Links.tsx';
 import { startsVisitors } from './next-action.ts';
 import { texts } from './texts.ts';
-import { longestRequestMs } from '#scene/history/request-counts.ts';
+import { longestRequestMs } from '#scene/record/request-counts.ts';
 import css from './activity.module.css';
 import { WorkloadOutcomes } from './WorkloadOutcomes.tsx';
 

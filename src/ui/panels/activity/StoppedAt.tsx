@@ -1,11 +1,11 @@
 // Where a cost's failed requests stopped. Each place links to the map.
-import { stoppedTexts as texts, summarizeStops } from '#scene/diagnosis/place-words.ts';
-import { keyOfPlace, nodeOfPlace, objectOfPlace } from '#scene/history/stop-places.ts';
-import type { StopPlace, Stopped } from '#scene/history/stop-places.ts';
+import { stoppedTexts as texts, summarizeStops } from '#scene/judge/diagnosis/place-words.ts';
+import { keyOfPlace, nodeOfPlace, objectOfPlace } from '#scene/record/stop-places.ts';
+import type { StopPlace, Stopped } from '#scene/record/stop-places.ts';
 import { useSay } from '../../i18n/say.ts';
 import type { Page } from '../../store/page.ts';
-import { findOnMap } from '../../store/picture/show-on-map.ts';
-import { usePage } from '../../store/use-page.ts';
+import { findOnMap } from '../../store/commands/show-on-map.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import css from './activity.module.css';
 
 async function show(page: Page, place: StopPlace): Promise<void> {
@@ -13,7 +13,7 @@ async function show(page: Page, place: StopPlace): Promise<void> {
   const offer = object && (await findOnMap(page, { object, places: [] }));
   if (offer) return offer.show();
 
-  page.apps.showPicture('machines');
+  page.view.report({ type: 'pictureChosen', picture: 'machines' });
   if (object === undefined) page.view.select(`machine:${nodeOfPlace(place) ?? 'traffic'}`);
   else page.apps.selectObject(object);
 }

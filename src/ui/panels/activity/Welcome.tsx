@@ -5,10 +5,10 @@ import { onDemand } from '../../design/on-demand.tsx';
 import { Part } from '../../design/Part.tsx';
 import { useIsWide } from '../../design/wide.ts';
 import { useSay } from '../../i18n/say.ts';
-import { hasBegunCourse } from '../../store/lesson/lesson-progress.ts';
-import { today } from '../../store/lesson/lesson-state.ts';
+import { hasBegunCourse } from '../../storage/progress.ts';
+import { today } from '../../store/lesson/lesson-store.ts';
 import type { Page } from '../../store/page.ts';
-import { useLesson, usePage, useSettings } from '../../store/use-page.ts';
+import { useLesson, usePage, useSettings } from '../../store/hooks/use-page.ts';
 import { ApplyButton } from '../editor/FileControls.tsx';
 import { texts } from './texts.ts';
 import css from './activity.module.css';
@@ -16,7 +16,7 @@ import css from './activity.module.css';
 const ReviewButton = onDemand(async () => (await import('../learn/Review.tsx')).ReviewButton);
 
 async function startCourse(page: Page): Promise<void> {
-  const { startFirstLesson } = await import('../lesson/lesson-store.ts');
+  const { startFirstLesson } = await import('../lesson/lesson-player.ts');
   await startFirstLesson(page);
 }
 

@@ -1,7 +1,7 @@
 // The workloads that are or were down, or have lost data, each with its reason and a link to the line that helps.
 import { useState } from 'react';
-import { defineText } from '#actions/text.ts';
-import type { WorkloadOutcome } from '#scene/outcomes/workload-outcomes.ts';
+import { defineText } from '#text/text.ts';
+import type { WorkloadOutcome } from '#scene/tell/outcomes/workload-outcomes.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { useIsShort } from '../../design/wide.ts';
 import { useSay } from '../../i18n/say.ts';

@@ -1,7 +1,7 @@
 // Tests that a cost's sentence claims only what belongs to its entry.
 import { expect, it } from 'vitest';
-import { formatText } from '#actions/formats.ts';
-import type { Cost } from '#scene/timeline/costs.ts';
+import { formatText } from '#text/formats.ts';
+import type { Cost } from '#scene/draw/timeline/costs.ts';
 import type { Say } from '../../i18n/say.ts';
 import { describeCost, sharesCost } from './cost-sentence.ts';
 

@@ -1,6 +1,6 @@
 // Says what an entry cost the visitors of one Service.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { Cost } from '#scene/timeline/costs.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { Cost } from '#scene/draw/timeline/costs.ts';
 import type { Entry } from '#session/protocol.ts';
 import type { Say } from '../../i18n/say.ts';
 import { duration } from '../../pictures/timeline/texts.ts';

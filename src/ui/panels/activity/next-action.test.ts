@@ -1,7 +1,7 @@
 // Tests what the newest entry offers to try next.
 import { expect, it } from 'vitest';
-import { verbatim } from '#actions/text.ts';
-import type { Offer } from '#scene/view/offer.ts';
+import { verbatim } from '#text/text.ts';
+import type { Offer } from '#scene/model/offer.ts';
 import type { Entry } from '#session/protocol.ts';
 import { nextActionOf, suggestionOf, type Candidates, type Standing } from './next-action.ts';
 

@@ -1,5 +1,5 @@
 // Chooses the one thing to try after the newest entry.
-import type { Offer } from '#scene/view/offer.ts';
+import type { Offer } from '#scene/model/offer.ts';
 import type { Entry } from '#session/protocol.ts';
 
 export const startsVisitors = ({ kind, actions }: Entry): boolean =>

@@ -1,5 +1,5 @@
 // The words of Activity.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const texts = defineTexts('activity', {
   title: 'A complete Kubernetes cluster in your browser',

@@ -1,7 +1,7 @@
 // Keeps the open step, or the end of the open entry, in view until the user scrolls elsewhere.
 import { useLayoutEffect, useRef } from 'react';
-import type { EventId } from '../../store/types.ts';
-import { useStory } from '../../store/use-page.ts';
+import type { EventId } from '../../store/base/types.ts';
+import { useStory } from '../../store/hooks/use-page.ts';
 import { shortHeight } from '../../design/wide.ts';
 
 /** In pixels. */

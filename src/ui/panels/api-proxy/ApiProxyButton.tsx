@@ -4,7 +4,7 @@ import { lazy, useState } from 'react';
 import { Plug } from 'lucide-react';
 import { useSay } from '../../i18n/say.ts';
 import { IconButton } from '../../design/Button.tsx';
-import { useApiProxy } from '../../store/use-page.ts';
+import { useApiProxy } from '../../store/hooks/use-page.ts';
 import { Part } from '../../design/Part.tsx';
 import { uiLabels } from '../../labels/ui.ts';
 

@@ -1,7 +1,7 @@
 // Explains how to use the user's own kubectl with the cluster in this tab.
 import { useSay } from '../../i18n/say.ts';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
-import { useApiProxy } from '../../store/use-page.ts';
+import { useApiProxy } from '../../store/hooks/use-page.ts';
 import { uiLabels } from '../../labels/ui.ts';
 import css from '../share/share.module.css';
 

@@ -1,11 +1,11 @@
 // A browser on the laptop. It opens what the cluster serves, and starts visitors, which send
 // requests continuously.
-import { useState } from 'react';
+import * as v from 'valibot';
 import { List, RotateCw } from 'lucide-react';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { ToolHead } from '../../design/TabStrip.tsx';
-import { browserTerminal } from '../../store/terminal/terminal-store.ts';
-import { useAnswer } from '../../store/connection/use-answer.ts';
+import { browserTerminal } from '../../store/mirror/terminal-store.ts';
+import { useAnswer } from '../../store/hooks/use-answer.ts';
 import { LineToRun } from '../LineToRun.tsx';
 import { sanitizeHtml } from './sanitize-html.ts';
 import {
@@ -14,19 +14,20 @@ import {
   openSite,
   type Visit,
 } from '../../store/commands/browser-requests.ts';
-import { parseRef } from '#scene/view/catalog.ts';
-import type { Site } from '#scene/view/sites.ts';
+import { parseRef } from '#scene/model/catalog.ts';
+import type { Site } from '#scene/model/sites.ts';
 import { VisitorsControl } from './VisitorsControl.tsx';
 import { useFirstStep } from '../story/use-first-step.ts';
 import { isWide } from '../../design/wide.ts';
 import { Marked } from '../../design/Marked.tsx';
-import { useApps, useRun, useScene, useTerminal, usePage } from '../../store/use-page.ts';
+import { useApps, useRun, useScene, useTerminal, usePage } from '../../store/hooks/use-page.ts';
 import css from './browser.module.css';
-import { defineText, defineTexts } from '#actions/text.ts';
+import { defineText, defineTexts } from '#text/text.ts';
 import { say, useSay } from '../../i18n/say.ts';
 import { timeLeft } from '../../i18n/format.ts';
 import { deskLabels } from '../../labels/desk.ts';
 import { uiLabels } from '../../labels/ui.ts';
+import { useFormState } from '../../store/hooks/use-stored.ts';
 
 const noForms = defineText(
   'browser.no-forms',
@@ -48,10 +49,10 @@ export function BrowserPanel() {
   const visit = lastVisit(useTerminal((state) => state.entries[browserTerminal]) ?? []);
   const isLoading = useTerminal((state) => state.busy[browserTerminal] === true);
   // The typed address stays in the bar until the next request.
-  const [typed, setTyped] = useState<{
-    readonly text: string;
-    readonly after: number | undefined;
-  }>();
+  const [typed, setTyped] = useFormState(
+    'address',
+    v.object({ text: v.string(), after: v.optional(v.number()) }),
+  );
   const address =
     typed !== undefined && typed.after === visit?.id
       ? typed.text

@@ -1,8 +1,8 @@
 // Starts and stops visitors, which send requests to a Service continuously, and sets their rate.
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { TrafficRecord } from '#scene/history/records.ts';
-import type { Site } from '#scene/view/sites.ts';
+import type { TrafficRecord } from '#scene/record/records.ts';
+import type { Site } from '#scene/model/sites.ts';
 import { serviceOfTarget } from '#wire/address.ts';
 import { useSay } from '../../i18n/say.ts';
 import { Button } from '../../design/Button.tsx';
@@ -11,8 +11,8 @@ import { traffic as setTraffic } from '../../store/commands/actions.ts';
 import { usualRate, visitorRates, wayInto } from '../../store/commands/requests.ts';
 import panels from '../panels.module.css';
 import { clientOf, listTargets } from './targets.ts';
-import { useApps, useScene, usePage } from '../../store/use-page.ts';
-import { failedPercent, recentStatus } from '#scene/diagnosis/visitors.ts';
+import { useApps, useScene, usePage } from '../../store/hooks/use-page.ts';
+import { failedPercent, recentStatus } from '#scene/judge/diagnosis/visitors.ts';
 import { uiLabels } from '../../labels/ui.ts';
 import css from './visitors.module.css';
 

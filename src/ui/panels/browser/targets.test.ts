@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { tcpPortsOf } from '#scene/history/reducers/summary.ts';
+import { tcpPortsOf } from '#scene/record/reducers/summary.ts';
 import { targetsOf } from './targets.ts';
 
 function service(name: string, namespace: string, spec: object) {

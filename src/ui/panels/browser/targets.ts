@@ -1,9 +1,9 @@
 // The Services that visitors can be sent to.
-import type { ObjectRecord, TrafficRecord } from '#scene/history/records.ts';
+import type { ObjectRecord, TrafficRecord } from '#scene/record/records.ts';
 import { serviceOfTarget } from '#wire/address.ts';
-import { servesHttp } from '#scene/view/serves-http.ts';
-import type { Site } from '#scene/view/sites.ts';
-import { rankScene, type SceneState } from '../../store/picture/scene-store.ts';
+import { servesHttp } from '#scene/model/serves-http.ts';
+import type { Site } from '#scene/model/sites.ts';
+import { rankScene, type SceneState } from '../../store/mirror/scene-store.ts';
 
 /**
  * A Service's traffic targets, one per HTTP port, such as `web.default`. The port is included unless

@@ -1,10 +1,10 @@
 // Shows whether the page works offline, and offers to save it.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { OfflineCopy } from '../../store/start/offline.ts';
-import { useStoreState } from '../../store/store.ts';
-import { usePage } from '../../store/use-page.ts';
+import { OfflineCopy } from '../../store/offline.ts';
+import { useStoreState } from '../../store/base/store.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import css from './class.module.css';
 
 const texts = defineTexts('offline', {

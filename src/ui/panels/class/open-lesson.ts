@@ -1,5 +1,5 @@
 // Opens a lesson at the step specified in a teacher's link.
-import { continueLesson, startLesson } from '../lesson/lesson-store.ts';
+import { continueLesson, startLesson } from '../lesson/lesson-player.ts';
 import type { Page } from '../../store/page.ts';
 
 /**

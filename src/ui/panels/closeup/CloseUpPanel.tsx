@@ -1,12 +1,12 @@
 // The Close-up tab: the mechanism of the latest fault, at the moment that the map shows.
 import { use, useEffect, useState } from 'react';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { MechanismCloseUps } from '#scene/outcomes/mechanism.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { MechanismCloseUps } from '#scene/tell/outcomes/mechanism.ts';
 import { useSay } from '../../i18n/say.ts';
 import { PageCloseUp } from '../../pictures/PageCloseUp.tsx';
-import { isStepping } from '../../store/activity/story-store.ts';
-import { TabShownContext } from '../../store/connection/use-answer.ts';
-import { useActivity, useStory } from '../../store/use-page.ts';
+import { isStepping } from '../../store/mirror/story-store.ts';
+import { TabShownContext } from '../../store/hooks/use-answer.ts';
+import { useActivity, useStory } from '../../store/hooks/use-page.ts';
 import css from './closeup.module.css';
 
 const titles = defineTexts('closeup-tab', {

@@ -1,17 +1,17 @@
-// One saved cluster: its picture, name and date, and its actions.
+// One saved cluster: its picture, what distinguishes it, and its actions.
 import { useState } from 'react';
 import { Download, Pencil, Trash2 } from 'lucide-react';
 import { useSay } from '../../i18n/say.ts';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { Field } from '../../design/Field.tsx';
-import { startPreset } from '../../store/start/boot.ts';
-import { openCluster } from '../../store/saved/open-cluster.ts';
-import type { Snapshot } from '../../store/saved/saved-cluster.ts';
-import type { StoredRecord } from '../../store/saved/database.ts';
+import { startPreset } from '../../clusters/boot.ts';
+import { openCluster } from '../../clusters/open-cluster.ts';
+import type { Snapshot } from '../../storage/saved-cluster.ts';
+import type { StoredRecord } from '../../storage/database.ts';
 import { confirmAndExport } from './cluster-file.ts';
-import { useSaved, usePage } from '../../store/use-page.ts';
+import { describeRow } from './describe-row.ts';
+import { useSaved, usePage } from '../../store/hooks/use-page.ts';
 import { useLanguage } from '../../i18n/set-up.ts';
-import { uiLabels } from '../../labels/ui.ts';
 import { clustersLabels } from '../../labels/clusters.ts';
 import css from './clusters.module.css';
 
@@ -32,19 +32,7 @@ export function ClusterRow({ listed, follow }: ClusterRowProps) {
   const language = useLanguage();
   const [mode, setMode] = useState<'rename' | 'delete'>();
   const isShown = useSaved((saved) => saved.recordId === id);
-  const preset = cluster && say(uiLabels[`preset.${cluster.run.preset}`]());
-  const name =
-    cluster === undefined
-      ? say(clustersLabels.unreadable())
-      : cluster.name || cluster.attempt?.lesson || snapshot?.workloads.join(', ') || preset;
-  const facts = cluster && [
-    new Date(cluster.savedAt).toLocaleString(language, {
-      dateStyle: 'medium',
-      timeStyle: 'short',
-    }),
-    say(clustersLabels.actions({ count: cluster.run.inputs.length })),
-    isShown && say(clustersLabels.shown()),
-  ];
+  const { name, origin, facts, work } = describeRow(cluster, snapshot, language);
 
   function rename(form: FormData): void {
     follow(page.saver.rename(id, String(form.get('name')).trim()));
@@ -60,7 +48,7 @@ export function ClusterRow({ listed, follow }: ClusterRowProps) {
   async function open(): Promise<void> {
     page.view.closeDialog();
     if (cluster?.attempt !== undefined) {
-      const { continueAttempt } = await import('../lesson/lesson-store.ts');
+      const { continueAttempt } = await import('../lesson/lesson-player.ts');
       if (await continueAttempt(page, id, cluster.attempt)) return;
     }
 
@@ -85,7 +73,15 @@ export function ClusterRow({ listed, follow }: ClusterRowProps) {
       ) : (
         <div className={css.about}>
           <h3>{name}</h3>
-          <p>{facts?.filter(Boolean).join(' · ')}</p>
+          <p>
+            {origin !== undefined && <b className={css.origin}>{origin}</b>}
+            {[...facts, ...(isShown ? [say(clustersLabels.shown())] : [])].join(' · ')}
+          </p>
+          {work.map((line) => (
+            <p key={line} className={css.work} title={line}>
+              {line}
+            </p>
+          ))}
         </div>
       )}
       {mode === 'delete' && (

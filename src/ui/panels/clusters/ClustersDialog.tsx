@@ -3,21 +3,22 @@ import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../design/Button.tsx';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { savedTexts } from '../../store/saved/texts.ts';
-import { database } from '../../store/saved/database.ts';
-import { takeSnapshot } from '../../store/saved/snapshot.ts';
+import { savedTexts } from '../../store/saver/texts.ts';
+import { database } from '../../storage/database.ts';
+import { takeSnapshot } from '../../clusters/snapshot.ts';
 import { importCluster } from './cluster-file.ts';
 import { ClusterRow, type Listed } from './ClusterRow.tsx';
 import type { Page } from '../../store/page.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { clustersLabels } from '../../labels/clusters.ts';
 import { pageLabels } from '../../labels/page.ts';
+import { BackupButton, StorageRisk } from './Backup.tsx';
 import css from './clusters.module.css';
 
 async function list(page: Page): Promise<readonly Listed[]> {
   await takeSnapshot(page);
   return Promise.all(
-    (await database.list()).map(async (each) => ({
+    (await page.saver.list()).map(async (each) => ({
       ...each,
       snapshot: await database.readSnapshot(each.id),
     })),
@@ -76,6 +77,7 @@ export function ClustersDialog() {
     >
       <div className={css.head}>
         <p>{say(clustersLabels[clusters?.length === 0 ? 'none' : 'text']())}</p>
+        <BackupButton />
         <Button onClick={() => chooser.current?.click()}>{say(clustersLabels.import())}</Button>
         <Button kind="primary" onClick={() => page.view.openDialog('new-cluster')} data-new-cluster>
           {say(pageLabels['top.cluster']())}
@@ -92,6 +94,7 @@ export function ClustersDialog() {
           }}
         />
       </div>
+      {(clusters?.length ?? 0) > 0 && <StorageRisk />}
       <p className={css.problem} role="alert">
         {problem && say(clustersLabels[problem]())}
       </p>

@@ -1,9 +1,10 @@
 // A saved cluster as a file: its record and its latest objects, as JSON.
 import { textsIn, textsOfFiles } from '#actions/credentials.ts';
-import type { Snapshot } from '../../store/saved/saved-cluster.ts';
-import { loadSchemas, type StoredRecord } from '../../store/saved/database.ts';
+import type { Snapshot } from '../../storage/saved-cluster.ts';
+import { loadSchemas, type StoredRecord } from '../../storage/database.ts';
 import { confirmSharing } from '../credentials.ts';
 import { download } from '../../design/download.ts';
+import { noLineage } from '../../store/saver/lineage.ts';
 import type { Page } from '../../store/page.ts';
 
 /** Exports a saved cluster, after checking it for credentials. */
@@ -12,33 +13,37 @@ export async function confirmAndExport(
   { cluster, stored }: StoredRecord,
   snapshot: Snapshot | undefined,
 ): Promise<void> {
-  // Check the redo history too, because the export includes the inputs that were undone.
-  const run = (cluster?.future ?? cluster)?.run;
+  const run = cluster?.run;
   const texts = [
     ...(run === undefined ? [{ text: JSON.stringify(stored) }] : textsIn(run)),
     ...textsOfFiles({ ...snapshot?.files, ...cluster?.drafts }),
     { text: snapshot?.copy?.manifest ?? '' },
   ];
-  if (await confirmSharing(page, texts)) exportCluster(stored, cluster?.name, snapshot);
+  // What the user has undone or left behind isn't part of what they see in this cluster.
+  const own =
+    cluster === undefined ? stored : { ...cluster, future: undefined, lineage: undefined };
+  if (await confirmSharing(page, texts)) exportCluster(own, cluster?.name, snapshot);
 }
 
 /**
- * Exports without confirmation, because Share has already listed the credentials, or because this
- * is a rescue of unsaved work. An unreadable record is exported as is.
+ * Exports without confirmation, because Share has already listed the credentials. An unreadable
+ * record is exported as is.
  */
 export function exportCluster(cluster: unknown, name = '', snapshot?: Snapshot): void {
   const text = JSON.stringify({ cluster, snapshot: snapshot && { ...snapshot, scene: undefined } });
   download(new File([text], `${name || 'cluster'}.terrarium.json`, { type: 'application/json' }));
 }
 
-/** Stores the file's cluster as a new record. Returns false if the file doesn't contain one. */
+/**
+ * Stores the file's cluster as a new record, or restores it if it's a backup. Returns false if it's
+ * neither.
+ */
 export async function importCluster(page: Page, file: File): Promise<boolean> {
-  const { readFile } = await loadSchemas();
-  const found = await file
-    .text()
-    .then((text) => readFile(JSON.parse(text)))
-    .catch(() => undefined);
-  if (found !== undefined)
-    await page.saver.add({ ...found.cluster, savedAt: Date.now() }, found.snapshot);
-  return found !== undefined;
+  const content: unknown = await new Response(file).json().catch(() => undefined);
+  const found = (await loadSchemas()).readFile(content);
+  if (found === undefined) return (await import('./backup-file.ts')).importBackup(page, content);
+
+  const lineage = { ...noLineage, isCopy: true };
+  await page.saver.add({ ...found.cluster, savedAt: Date.now(), lineage }, found.snapshot);
+  return true;
 }

@@ -3,13 +3,15 @@
 import { useEffect } from 'react';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { nameOf } from '../../store/files/files-store.ts';
-import { useFiles, usePage } from '../../store/use-page.ts';
+import { useStoreState } from '../../store/base/store.ts';
+import { byName, nameOf } from '../../store/files/files-store.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { applyAll } from './apply.ts';
 import { fileSetOf } from './file-set.ts';
 import { MarksStore, noMarks } from './marks-store.ts';
 import { useFoundMarks } from './notes.ts';
 import type { OpenFile } from './open-file.ts';
+import { UploadStore } from './upload-store.ts';
 import { usePlan } from './use-picture.ts';
 import { deskLabels } from '../../labels/desk.ts';
 import css from './editor.module.css';
@@ -23,14 +25,12 @@ interface Props {
 export default function Annotator({ file, texts }: Props) {
   const page = usePage();
   const say = useSay();
-  const uploaded = useFiles((state) => state.uploaded);
+  const { names: uploaded, isNew } = useStoreState(page.part(UploadStore), (state) => state);
   const isManifest = file.project?.kind === 'manifest';
 
-  const byName = Object.fromEntries(Object.entries(texts).map(([at, each]) => [nameOf(at), each]));
-  const fileSet = isManifest ? fileSetOf(nameOf(file.path), byName, uploaded) : {};
+  const fileSet = isManifest ? fileSetOf(nameOf(file.path), byName(texts), uploaded) : {};
   const files = Object.keys(fileSet).length;
-  const isUploadNew = useFiles((state) => state.isUploadNew);
-  const awaitsApplyAll = files > 1 && isUploadNew && uploaded.includes(nameOf(file.path));
+  const awaitsApplyAll = files > 1 && isNew && uploaded.includes(nameOf(file.path));
 
   const marks = useFoundMarks(file);
   usePlan(marks.objects, isManifest);

@@ -6,7 +6,7 @@ import type { MenuItems } from '../../design/Menu.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { say, useSay } from '../../i18n/say.ts';
 import type { Page } from '../../store/page.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { panelsLabels } from '../../labels/panels.ts';
 
 async function loadItems(page: Page): Promise<MenuItems> {
@@ -34,7 +34,7 @@ export function ExamplesMenu({ isIcon = false, ...look }: Props) {
   const [items, setItems] = useState<MenuItems>();
   const load = () => {
     // An open step may have folded the editor away.
-    page.view.showTab('files');
+    page.view.report({ type: 'fileOpened' });
     page.errors.catch(loadItems(page).then(setItems));
   };
 

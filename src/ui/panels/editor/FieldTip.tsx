@@ -1,6 +1,6 @@
 // What Monaco's hover says, for the light editor, which is all that a phone has.
 import { useSay } from '../../i18n/say.ts';
-import { useAnswer } from '../../store/connection/use-answer.ts';
+import { useAnswer } from '../../store/hooks/use-answer.ts';
 import css from './editor.module.css';
 
 /** A key in the text, by its 1-based position, and how far the tip is from one edge of the editor. */

@@ -1,16 +1,15 @@
 // The open file's name, its menu and its buttons. A pane puts them among its tabs.
 import { useState, type ReactNode } from 'react';
 import { ChevronDown } from 'lucide-react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { Button } from '../../design/Button.tsx';
 import type { MenuItems } from '../../design/Menu.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { say, useSay } from '../../i18n/say.ts';
-import { saveChanged } from '../../store/files/file-actions.ts';
+import { saveChanged } from '../../store/commands/file-actions.ts';
 import { nameOf } from '../../store/files/files-store.ts';
 import type { Page } from '../../store/page.ts';
-import { showPanel } from '../../store/frame/show-panel.ts';
-import { useFiles, useLesson, usePage, useView } from '../../store/use-page.ts';
+import { useFiles, useLesson, usePage, useView } from '../../store/hooks/use-page.ts';
 import { sendFile } from './apply.ts';
 import { useMarks } from './marks-store.ts';
 import { useOpenFile, type OpenFile } from './open-file.ts';
@@ -60,7 +59,7 @@ function fileItems(page: Page, file: OpenFile, opened: readonly string[]): MenuI
   const group = nameOf(path);
   const andShow = (change: () => void) => () => {
     change();
-    showPanel(page, 'files');
+    page.view.report({ type: 'fileOpened' });
   };
 
   const close = () => {

@@ -5,11 +5,11 @@ import { isBinary } from './incoming.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { useSize } from '../../design/use-size.ts';
-import { saveChanged } from '../../store/files/file-actions.ts';
-import { useFiles, usePage } from '../../store/use-page.ts';
+import { saveChanged } from '../../store/commands/file-actions.ts';
+import { useFiles, usePage } from '../../store/hooks/use-page.ts';
 import { sendFile } from './apply.ts';
 import { Insertions } from './insertions.ts';
-import { changeTo, useMarks, withFix, type Note } from './marks-store.ts';
+import { changeTo, fixIt, useMarks, withFix, type Note } from './marks-store.ts';
 import type { OpenFile } from './open-file.ts';
 import { PlainEditor } from './PlainEditor.tsx';
 import { useMonaco } from './use-monaco.ts';
@@ -40,9 +40,9 @@ function notesBesideLines(notes: readonly Note[], text: string, width: number): 
 function QuickFix({ file, notes }: { readonly file: OpenFile; readonly notes: readonly Note[] }) {
   const page = usePage();
   const say = useSay();
-  const note = notes.find(({ fix }) => fix !== undefined);
+  const note = notes.find(({ fix, repair }) => (fix ?? repair) !== undefined);
   const fixed = note && withFix(file.text, note);
-  if (note?.fix === undefined || fixed === undefined) return null;
+  if (note === undefined || fixed === undefined) return null;
 
   return (
     <Button
@@ -50,7 +50,7 @@ function QuickFix({ file, notes }: { readonly file: OpenFile; readonly notes: re
       onClick={() => page.part(Insertions).insert(file.path, fixed)}
       data-quick-fix
     >
-      {say(changeTo(note.fix))}
+      {say(note.fix ? changeTo(note.fix) : fixIt())}
     </Button>
   );
 }

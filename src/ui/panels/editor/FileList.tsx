@@ -4,7 +4,7 @@ import { isHomeName } from '#actions/home.ts';
 import { useSay } from '../../i18n/say.ts';
 import { Button } from '../../design/Button.tsx';
 import { nameOf, pathOf } from '../../store/files/files-store.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { FileText, FolderOpen } from 'lucide-react';
 import { ExamplesMenu } from './ExamplesMenu.tsx';
 import { deskLabels } from '../../labels/desk.ts';

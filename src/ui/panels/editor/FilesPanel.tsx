@@ -3,7 +3,7 @@ import { lazy, useRef, type ChangeEvent } from 'react';
 import { Part } from '../../design/Part.tsx';
 import { helloPath } from '../../store/files/files-store.ts';
 import type { Page } from '../../store/page.ts';
-import { useFiles, usePage } from '../../store/use-page.ts';
+import { useFiles, usePage } from '../../store/hooks/use-page.ts';
 import { FileEditor } from './FileEditor.tsx';
 import { useOpenFile } from './open-file.ts';
 import css from './editor.module.css';

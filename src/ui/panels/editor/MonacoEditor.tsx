@@ -8,7 +8,7 @@ import type { EditorProps, Handover } from './PlainEditor.tsx';
 import { registerProviders, setText } from './providers.ts';
 import { pointAtLine, useChosenLine } from './use-picture.ts';
 import type { Page } from '../../store/page.ts';
-import { useSettings, useFiles, usePage } from '../../store/use-page.ts';
+import { useSettings, useFiles, usePage } from '../../store/hooks/use-page.ts';
 import css from './editor.module.css';
 
 type Editor = monaco.editor.IStandaloneCodeEditor;

@@ -1,6 +1,6 @@
 // The editor's light form: a transparent textarea over the colored text. It has Monaco's metrics.
 import { memo, useEffect, useRef } from 'react';
-import { useFiles, usePage } from '../../store/use-page.ts';
+import { useFiles, usePage } from '../../store/hooks/use-page.ts';
 import { FieldTip } from './FieldTip.tsx';
 import { Insertions } from './insertions.ts';
 import type { Marks, Note } from './marks-store.ts';

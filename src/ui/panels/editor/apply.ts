@@ -2,54 +2,92 @@
 import type { HomeFile } from '#actions/command.ts';
 import { runLine } from '../../store/commands/actions.ts';
 import { addUsualAddOns, whenFinished } from '../../store/commands/add-ons.ts';
-import { isEditorDraft } from '../../store/files/drafts.ts';
+import { isEditorDraft } from '../../store/files/draft-store.ts';
 import { nameOf, pathOf } from '../../store/files/files-store.ts';
-import { firstPrompt, promptOf } from '../../store/terminal/terminal-store.ts';
-import type { OpenFile } from './open-file.ts';
-import { commandOf } from './project.ts';
-import { saveChanged } from '../../store/files/file-actions.ts';
+import { firstPrompt, promptOf } from '../../store/mirror/terminal-store.ts';
+import { TypeAhead } from '../../store/commands/type-ahead.ts';
+import { commandOf, projectOf, type Files, type Project } from '../../store/files/project.ts';
+import { saveChanged } from '../../store/commands/file-actions.ts';
 import type { Page } from '../../store/page.ts';
-import { showResult } from '../../store/frame/show-panel.ts';
+import { showResult } from '../../store/commands/show-panel.ts';
+import type { Accepted } from '../../store/connection/session-client.ts';
+import type { OpenFile } from './open-file.ts';
+import { UploadStore } from './upload-store.ts';
 
 const isAtHome = (page: Page): boolean =>
   promptOf(page.terminal.state, 'laptop') === firstPrompt('laptop');
 
-/** Applies or diffs the file's project. */
+type Verb = 'apply' | 'diff';
+
+/** Applies or diffs the file's project, after asking which one is meant if that isn't clear. */
 export async function sendFile(
   page: Page,
-  { path, project: own }: Pick<OpenFile, 'path' | 'project'>,
-  how: 'apply' | 'diff',
+  { path, project }: Pick<OpenFile, 'path' | 'project'>,
+  how: Verb,
 ): Promise<void> {
-  // A lesson says what to apply.
-  const mayBeBase = own?.kind === 'kustomization' && page.lesson.state.phase === 'list';
-  const project = mayBeBase ? await (await import('./overlays.ts')).chooseOverlay(page, own) : own;
   if (project === undefined) return;
+  // A lesson says what to apply.
+  if (project.kind === 'manifest' || page.lesson.state.phase !== 'list')
+    return sendProject(page, path, project, how);
+
+  const { chooseTarget, chooseOverlay } = await import('./questions.ts');
+  const uploads = page.part(UploadStore);
+  const isGuess =
+    how === 'apply' && uploads.state.guessed === nameOf(path) && !page.files.unapplied.has(path);
+  const target = isGuess ? await chooseTarget(page) : 'only';
+  if (target === undefined) return;
+
+  if (target === 'only') {
+    const meant = project.kind === 'chart' ? project : await chooseOverlay(page, project.name);
+    return meant && sendProject(page, path, meant, how);
+  }
+
+  uploads.noteChosen();
+  page.files.open(pathOf(target.file));
+  if (target.manifests !== undefined) return applyAll(page, target.manifests);
+
+  const chosen = projectOf(target.file, page.files.textsByName());
+  return chosen && sendProject(page, pathOf(target.file), chosen, how);
+}
+
+async function sendProject(page: Page, path: string, project: Project, how: Verb): Promise<void> {
+  if (!(await page.files.areStillCurrent([path]))) return;
 
   page.files.open(path);
-  // Save the other files too, because an overlay reads its base and a chart reads its values.
-  if (project.kind !== 'manifest')
+  if (project.kind !== 'manifest') {
+    const { includeSkipped } = await import('./questions.ts');
+    if (!(await includeSkipped(page, project))) return;
+
+    // Save the other files too, because an overlay reads its base and a chart reads its values.
     await saveChanged(
       page,
       Object.keys(page.drafts.state).filter((other) => other !== path && !isEditorDraft(other)),
     );
+  }
 
   const line = commandOf(project, how, isAtHome(page));
   const file = { name: nameOf(path), text: page.files.texts()[path] ?? '' };
   if (how === 'apply') return applyWith(page, line, file);
 
   page.terminal.choose('laptop');
-  page.view.showTab('terminal');
+  page.view.report({ type: 'outputExpected' });
   await runLine(page, line, 'laptop', { file });
 }
 
-/** Saves and applies several manifests. `files` has their texts, by name. */
-export async function applyAll(page: Page, files: Readonly<Record<string, string>>): Promise<void> {
-  page.files.noteUploadApplied();
+/** Saves and applies several manifests. */
+export async function applyAll(page: Page, all: Files): Promise<void> {
+  const [{ commandForAll }, { withoutConflicts }] = await Promise.all([
+    import('./file-set.ts'),
+    import('./questions.ts'),
+  ]);
+  const files = await withoutConflicts(page, all);
+  if (files === undefined) return;
+
+  page.part(UploadStore).noteApplied();
   await saveChanged(page, Object.keys(files).map(pathOf));
 
   // Slow motion knows an Apply button by its file.
   const [file] = Object.entries(files).map(([name, text]) => ({ name, text }));
-  const { commandForAll } = await import('./file-set.ts');
   if (file !== undefined) await applyWith(page, commandForAll(files, isAtHome(page)), file);
 }
 
@@ -62,9 +100,17 @@ async function applyWith(page: Page, line: string, file: HomeFile): Promise<void
   const waitsForVerdict = page.lesson.state.phase === 'running';
   if (!waitsForVerdict) showResult(page);
 
+  // While another command runs, what the user types is its input.
+  const isIdle = page.terminal.state.busy['laptop'] !== true;
   const accepted = await runLine(page, line, 'laptop', { file });
   if (accepted === undefined) return;
 
+  const rest = finish(page, accepted, line, waitsForVerdict);
+  const mayAddAddOns = isIdle && page.lesson.state.phase === 'list';
+  await (mayAddAddOns ? page.part(TypeAhead).holdDuring(rest) : rest);
+}
+
+async function finish(page: Page, accepted: Accepted, line: string, waitsForVerdict: boolean) {
   await whenFinished(page, accepted);
   if (waitsForVerdict) {
     const { entries } = page.terminal.state;
@@ -74,7 +120,8 @@ async function applyWith(page: Page, line: string, file: HomeFile): Promise<void
     // An incident or an exam has no tutor to repeat the error.
     const { lesson, attempt } = page.lesson.state;
     if (!hasFailed) showResult(page);
-    else if ((lesson?.incident ?? attempt.question) !== undefined) page.view.showTab('terminal');
+    else if ((lesson?.incident ?? attempt.question) !== undefined)
+      page.view.report({ type: 'outputExpected' });
   }
 
   await addUsualAddOns(page, accepted.event, line);

@@ -1,19 +1,23 @@
 // Saves files, folders and zip files from the user's computer to the laptop's home folder, and
 // opens one of them.
 import type { HomeFile } from '#actions/command.ts';
-import { defineTexts } from '#actions/text.ts';
+import { definedFields, nonEmpty } from '#lib/defined-fields.ts';
 import { say } from '../../i18n/say.ts';
 import { saveFiles } from '../../store/commands/actions.ts';
 import { pathOf } from '../../store/files/files-store.ts';
-import { showPanel } from '../../store/frame/show-panel.ts';
 import {
+  dependencyFolderOf,
   isUnwanted,
   limits,
   readIncoming,
   TooMuch,
   type Incoming,
+  type Received,
   type SkippedInput,
 } from './incoming.ts';
+import { askToReplace } from './replace-files.ts';
+import { shallowFirst, targetsOf } from './upload-contents.ts';
+import { UploadStore } from './upload-store.ts';
 import type { Page } from '../../store/page.ts';
 import { deskLabels } from '../../labels/desk.ts';
 
@@ -48,8 +52,13 @@ async function walk(
 ): Promise<readonly Incoming[]> {
   for (const entry of entries.filter(({ name }) => !isUnwanted(name))) {
     if (found.length > limits.files) throw new TooMuch();
-    if (isFolder(entry)) await walk(await entriesOf(entry), found);
-    else
+    if (isFolder(entry)) {
+      const inside = await entriesOf(entry);
+      // One name is enough for `readIncoming` to skip a folder of packages, and to say so.
+      const name = inside.map(({ fullPath }) => fullPath.slice(1)).find(dependencyFolderOf);
+      if (name === undefined) await walk(inside, found);
+      else found.push(incoming(new File([], name)));
+    } else
       found.push(
         incoming(
           await new Promise((...ends) => (entry as FileSystemFileEntry).file(...ends)),
@@ -72,30 +81,20 @@ async function entriesOf(folder: FileSystemDirectoryEntry): Promise<readonly Fil
   }
 }
 
+/** Fewer files are read before anyone could look. */
+const manyFiles = 100;
+
 async function bring(page: Page, list: () => Promise<readonly Incoming[]>): Promise<void> {
+  const showProgress = (done: number, count: number) => {
+    if (count > manyFiles)
+      page.notices.showNews(say(deskLabels['bring.progress']({ done, count })), 60_000);
+  };
+
   try {
-    const { files, leftOut } = await readIncoming(await list());
-    if (leftOut.length > 0) page.notices.showProblem(describe(leftOut));
-    else if (files.length === 0) page.notices.showProblem(say(deskLabels['bring.empty']()));
-
-    const taken = await withoutRefused(page, files);
-    if (taken.length === 0 || (await saveFiles(page, taken)) === undefined) return;
-    for (const { name } of taken) page.drafts.discard(pathOf(name));
-    await page.files.refresh();
-    page.files.noteUploaded(files.map(({ name }) => name));
-
-    // A folder's own kustomization comes before those in its subfolders.
-    const depthOf = (name: string) => name.split('/').length;
-    const names = taken
-      .map(({ name }) => name)
-      .toSorted()
-      .toSorted((a, b) => depthOf(a) - depthOf(b));
-    const first = [/(^|\/)(kustomization|values)\.ya?ml$/, /\.ya?ml$/, /./]
-      .map((pattern) => names.find((name) => pattern.test(name)))
-      .find(Boolean);
-    if (first !== undefined) page.files.open(pathOf(first));
-    showPanel(page, 'files');
-    page.notices.showNews(say(deskLabels['bring.done']({ count: taken.length })));
+    const received = await readIncoming(await list(), showProgress).finally(() =>
+      page.notices.dismissNews(),
+    );
+    await save(page, received);
   } catch (error) {
     const megabytes = limits.allBytes / 2 ** 20;
     page.notices.showProblem(
@@ -109,43 +108,56 @@ async function bring(page: Page, list: () => Promise<readonly Incoming[]>): Prom
   }
 }
 
-const maxNamed = 3;
-
-const replacing = defineTexts('bring.replace', {
-  title: 'Replace your files?',
-  text: 'These files already exist on the laptop with different contents: {{names}}',
-  yes: 'Replace',
-  no: 'Keep mine',
-});
-
-/** Asks before overwriting a file that has the same name but different content, saved or not. */
-async function withoutRefused(
-  page: Page,
-  files: readonly HomeFile[],
-): Promise<readonly HomeFile[]> {
+async function save(page: Page, received: Received): Promise<void> {
   await page.files.refresh();
 
-  const present = { ...page.files.state.saved, ...page.drafts.state };
-  const clashing = files.filter(({ name, text }) => (present[pathOf(name)] ?? text) !== text);
-  if (clashing.length === 0) return files;
+  // A private file that the user has included before is kept up to date.
+  const included = received.withheld.filter(({ name }) => pathOf(name) in page.files.state.saved);
+  const files = [...received.files, ...included];
+  const leftOut = received.leftOut.filter(
+    ({ name }) => !included.some((each) => each.name === name),
+  );
+  const { withheld, dependencies } = received;
+  const skipped = [
+    dependencies.length > 0 &&
+      say(deskLabels['bring.dependencies']({ names: listed(dependencies) })),
+    leftOut.length > 0 && describe(leftOut),
+  ].filter(Boolean);
+  if (skipped.length > 0) page.notices.showProblem(skipped.join(' '));
+  else if (files.length === 0) page.notices.showProblem(say(deskLabels['bring.empty']()));
 
-  const names = clashing.map(({ name }) => name).join(', ');
-  const { title, text, yes, no } = replacing;
-  const question = { title: title(), text: text({ names }), yes: yes(), no: no() };
-  return (await page.notices.ask(question))
-    ? files
-    : files.filter((each) => !clashing.includes(each));
+  const { files: taken, removes } = await askToReplace(page, { files, leftOut });
+  const upload = { isUpload: true, ...definedFields({ removes: nonEmpty(removes) }) } as const;
+  if (taken.length === 0 || (await saveFiles(page, taken, upload)) === undefined) return;
+  for (const { name } of taken) page.drafts.discard(pathOf(name));
+  await page.files.refresh();
+
+  const guessed = fileToOpen(files);
+  page.part(UploadStore).noteUpload({ names: files.map(({ name }) => name), guessed, withheld });
+  if (guessed !== undefined) {
+    page.files.unapplied.delete(pathOf(guessed));
+    page.files.open(pathOf(guessed));
+  }
+
+  page.view.report({ type: 'fileOpened' });
+  page.notices.showNews(say(deskLabels['bring.done']({ count: taken.length })));
 }
 
+function fileToOpen(files: readonly HomeFile[]): string | undefined {
+  const [target] = targetsOf(Object.fromEntries(files.map(({ name, text }) => [name, text])));
+  const names = files.map(({ name }) => name).toSorted(shallowFirst);
+  return target?.file ?? names.find((name) => /\.ya?ml$/.test(name)) ?? names[0];
+}
+
+const maxNamed = 3;
+const listed = (names: readonly string[]): string =>
+  names.slice(0, maxNamed).join(', ') + (names.length > maxNamed ? ', …' : '');
+
 function describe(leftOut: readonly SkippedInput[]): string {
+  // Nobody misses a repository's pictures, so they're named last.
   const named = leftOut
-    .slice(0, maxNamed)
+    .toSorted((a, b) => Number(a.why === 'binary') - Number(b.why === 'binary'))
     .map(({ name, why }) => `${name} (${say(deskLabels[`bring.why.${why}`]())})`);
 
-  return say(
-    deskLabels['bring.leftOut']({
-      count: leftOut.length,
-      names: named.join(', ') + (leftOut.length > maxNamed ? ', …' : ''),
-    }),
-  );
+  return say(deskLabels['bring.leftOut']({ count: leftOut.length, names: listed(named) }));
 }

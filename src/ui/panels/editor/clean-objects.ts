@@ -1,7 +1,7 @@
 // Exports the objects that the user created as a manifest that another cluster will accept.
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { definedFields, omitEmpty } from '#lib/defined-fields.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 /** The field managers of the commands that create objects. */

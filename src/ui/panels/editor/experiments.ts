@@ -1,6 +1,6 @@
 // The menu of unsafe manifests. Each starts with a comment on what to try, and
-// `scene/timeline/experiments.test.ts` tries it.
-import { defineText, defineTexts } from '#actions/text.ts';
+// `scene/draw/timeline/experiments.test.ts` tries it.
+import { defineText, defineTexts } from '#text/text.ts';
 import type { MenuItem } from '../../design/Menu.tsx';
 import { say } from '../../i18n/say.ts';
 import { pathOf } from '../../store/files/files-store.ts';

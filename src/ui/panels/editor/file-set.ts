@@ -1,44 +1,42 @@
 // Finds the manifests that belong with the open file, and the command that applies them all.
-import { shellWord } from '#api/meta/shell-word.ts';
-import { objectsIn } from '#scene/apps/manifest-lines.ts';
+import { shellWord } from '#lib/shell-word.ts';
+import { objectsIn } from '#scene/draw/apps/manifest-lines.ts';
 import { isToolConfig } from '#tutorial/block.ts';
-import { projectOf, shellPathOf } from './project.ts';
-
-/** Texts by file name, relative to the home folder. */
-type Files = Readonly<Record<string, string>>;
+import {
+  folderOf,
+  kustomizationIn,
+  looksLikeManifest,
+  projectOf,
+  shellPathOf,
+  type Files,
+} from '../../store/files/project.ts';
 
 /**
- * Tells a manifest from other YAML, such as a CI workflow. It doesn't parse the text, so that a
- * manifest with a syntax error is reported by kubectl instead of being left out.
+ * Those of `names` that no chart or kustomization applies. An unlisted manifest beside a
+ * kustomization is usually a patch, or was left out on purpose.
  */
-const looksLikeManifest = (text: string): boolean =>
-  /\bapiVersion["']?\s*:/.test(text) && /\bkind["']?\s*:/.test(text) && !isToolConfig(text);
+export function plainManifests(names: readonly string[], files: Files): Files {
+  const isPlain = ([name, text]: readonly [string, string]): boolean =>
+    looksLikeManifest(name, text) &&
+    !isToolConfig(text) &&
+    kustomizationIn(folderOf(name), files) === undefined &&
+    projectOf(name, files)?.kind === 'manifest';
 
-/** The values for someone else's chart may have whole manifests inside them. */
-const isValues = (name: string, text: string): boolean =>
-  /values[^/]*\.ya?ml$/.test(name) && !/^kind:/m.test(text);
+  return Object.fromEntries(
+    names.map((name) => [name, files[name] ?? ''] as const).filter(isPlain),
+  );
+}
 
 /**
  * The plain manifests in the same top-level folder as `name`. A file that is in no folder belongs
- * with those that were `uploaded` with it. Kustomizations and charts have their own commands.
+ * with those that were `uploaded` with it.
  */
 export function fileSetOf(name: string, files: Files, uploaded: readonly string[]): Files {
-  const names = Object.keys(files);
   const folder = /^[^/]+\//.exec(name)?.[0];
-  const belongs = (other: string): boolean =>
-    folder === undefined
-      ? uploaded.includes(name) && uploaded.includes(other)
-      : other.startsWith(folder);
+  if (folder === undefined) return plainManifests(uploaded.includes(name) ? uploaded : [], files);
 
-  return Object.fromEntries(
-    Object.entries(files).filter(
-      ([other, text]) =>
-        belongs(other) &&
-        looksLikeManifest(text) &&
-        !isValues(other, text) &&
-        projectOf(other, names)?.kind === 'manifest',
-    ),
-  );
+  const inFolder = Object.keys(files).filter((other) => other.startsWith(folder));
+  return plainManifests(inFolder, files);
 }
 
 /** Applies namespaces and CRDs before the objects that need them. */

@@ -1,5 +1,4 @@
-// Tests the pure parts of Files: which uploads are accepted, which command applies a file, and
-// which line a field is on.
+// Tests the pure parts of Files: which uploads are accepted, and which line a field is on.
 import { strToU8, Zip, ZipPassThrough, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import {
@@ -8,9 +7,8 @@ import {
   lineOf,
   objectAt,
   objectsIn,
-} from '#scene/apps/manifest-lines.ts';
+} from '#scene/draw/apps/manifest-lines.ts';
 import { limits, readIncoming, TooMuch, type Incoming } from './incoming.ts';
-import { commandOf, projectOf } from './project.ts';
 
 const file = (name: string, bytes: Uint8Array): Incoming => ({
   name,
@@ -35,9 +33,9 @@ test('a zip file is unpacked, and what cannot come in is named', async () => {
   ]);
   expect(files).toEqual([{ name: 'a/b.yaml', text: 'a: 한\n' }]);
   expect(leftOut.map(({ name, why }) => `${name} ${why}`)).toEqual([
-    'a/.env private',
     '../c unreadable',
     'a/large large',
+    'a/.env private',
     'a/d.png binary',
     'torn.zip unreadable',
   ]);
@@ -46,7 +44,7 @@ test('a zip file is unpacked, and what cannot come in is named', async () => {
 test('backslashes in a zip file separate folders', async () => {
   const text = strToU8('a');
   const zip = zipSync({ 'w\\': new Uint8Array(), 'w\\QQ\\w.yaml': text, '..\\c': text });
-  expect(await readIncoming([file('a.zip', zip)])).toEqual({
+  expect(await readIncoming([file('a.zip', zip)])).toMatchObject({
     files: [{ name: 'w/QQ/w.yaml', text: 'a' }],
     leftOut: [{ name: '../c', why: 'unreadable' }],
   });
@@ -65,7 +63,7 @@ test('a zip file that understates its sizes is refused', async () => {
   const stored = zipSync({ a: text, b: text, c: text }, { level: 0 });
   await expect(readIncoming([understated(stored)]).then(() => 'read')).rejects.toThrow(TooMuch);
 
-  expect(await readIncoming([understated(zipSync({ a: text }, { level: 1 }))])).toEqual({
+  expect(await readIncoming([understated(zipSync({ a: text }, { level: 1 }))])).toMatchObject({
     files: [],
     leftOut: [{ name: 'a.zip', why: 'unreadable' }],
   });
@@ -94,7 +92,7 @@ test('a streamed zip file may contain another archive', async () => {
   }
 
   zip.end();
-  expect(await readIncoming([file('a.zip', Buffer.concat(parts))])).toEqual({
+  expect(await readIncoming([file('a.zip', Buffer.concat(parts))])).toMatchObject({
     files: [{ name: 'a.yaml', text: 'outer' }],
     leftOut: [{ name: 'app.jar', why: 'binary' }],
   });
@@ -134,19 +132,39 @@ test('too many files are refused as a whole', async () => {
 });
 
 test.each([
-  ['web.yaml', true, 'kubectl apply -f web.yaml'],
-  ["my app/it's.yaml", false, `kubectl apply -f ~/'my app/it'\\''s.yaml'`],
-  ['shop/prod/patch.yaml', true, 'kubectl apply -k shop/prod'],
-  ['kustomization.yaml', true, 'kubectl apply -k .'],
-  ['Blog/templates/web.yaml', true, 'helm upgrade --install blog ./Blog'],
-  ['notes.txt', true, undefined],
-])('%s is applied by its own command', (name, isAtHome, line) => {
-  const project = projectOf(name, [
-    'kustomization.yaml',
-    'shop/prod/kustomization.yaml',
-    'Blog/Chart.yaml',
+  ['venv/lib/python3.12/site-packages/a/', 'r/venv'],
+  ['env/bin/', 'r/env'],
+  ['web/node_modules/a/node_modules/', 'r/web/node_modules'],
+  ['api/vendor/k8s.io/', 'r/api/vendor'],
+])('the packages in %s are skipped and named, however many there are', async (folder, named) => {
+  const marker = { 'r/env': 'pyvenv.cfg', 'r/api/vendor': 'modules.txt' }[named] ?? 'a';
+  const names = [
+    ...Array.from({ length: 2000 }, (_, at) => `r/${folder}${at}.py`),
+    `${named}/${marker}`,
+    'r/vendor/redis.yaml',
+  ];
+  const zip = zipSync(Object.fromEntries(names.map((name) => [name, strToU8('a')])));
+
+  for (const upload of [names.map((name) => file(name, strToU8('a'))), [file('r.zip', zip)]])
+    expect(await readIncoming(upload)).toMatchObject({
+      files: [{ name: 'r/vendor/redis.yaml' }],
+      leftOut: [],
+      dependencies: [named],
+    });
+});
+
+test('UTF-16 needs a byte order mark, and no other encoding is guessed', async () => {
+  const text = 'a: 한\r\n';
+  const little = Buffer.from(`\ufeff${text}`, 'utf16le');
+  const { files, leftOut } = await readIncoming([
+    file('little.yaml', little),
+    file('big.yaml', Buffer.from(little).swap16()),
+    file('utf8.yaml', Buffer.from(`\ufeff${text}`)),
+    file('bare.yaml', little.subarray(2)),
+    file('latin.yaml', Buffer.from('a: é', 'latin1')),
   ]);
-  expect(project && commandOf(project, 'apply', isAtHome)).toBe(line);
+  expect(files.map((each) => each.text)).toEqual([text, text, `\ufeff${text}`]);
+  expect(leftOut.map(({ why }) => why)).toEqual(['encoding', 'encoding']);
 });
 
 const objects = objectsIn(`kind: Service

@@ -1,9 +1,8 @@
 // Decides which uploaded files are saved to the laptop, and unpacks zip files.
 import type { HomeFile } from '#actions/command.ts';
 import { isPrivateKey, isPrivateName } from '#actions/credentials.ts';
+import { textOfFile } from '#actions/file-text.ts';
 import { isChartArchive, isHomeName } from '#actions/home.ts';
-import { textOfBytes } from '#api/meta/byte-text.ts';
-import { isLoadError } from '../../design/load-error.ts';
 
 export interface Incoming {
   /** Includes the folders that it was uploaded in. */
@@ -14,7 +13,7 @@ export interface Incoming {
 
 export interface SkippedInput {
   readonly name: string;
-  readonly why: 'private' | 'large' | 'binary' | 'unreadable';
+  readonly why: 'private' | 'large' | 'binary' | 'encoding' | 'unreadable';
 }
 
 /** Every file becomes part of the run, which is saved on each input. A large chart can be 8 MB. */
@@ -25,51 +24,73 @@ export const limits = {
   zipBytes: 50 * 2 ** 20,
 };
 
+/** Called before a file is read, though not before each. */
+type Progress = (done: number, count: number) => void;
+
 export class TooMuch extends Error {}
 
 /** The laptop's own settings, such as `.kube/config`. */
 const settings = /^\.([^/]+\/|bashrc$)/;
-const unwanted = /(^|\/)(\.git|node_modules|__MACOSX|\.DS_Store)(\/|$)/;
-/** Folders that are skipped without being read. */
+const unwanted = /(^|\/)(\.git|__MACOSX|\.DS_Store)(\/|$)/;
+/** Folders that are skipped without being read or mentioned. */
 export const isUnwanted = (name: string): boolean => unwanted.test(name);
-/** A NUL, or a byte that isn't part of a valid character (api/meta/byte-text.ts). */
+
+/** `env` or `vendor` may also hold the user's own manifests, so those need a package manager's file. */
+const dependencyFolders = [
+  /^((?:[^/]+\/)*?(?:node_modules|bower_components|\.?venv|site-packages|__pycache__|\.terraform|\.tox|\.gradle))\//,
+  /^(.+\/[^/]+)\/pyvenv\.cfg$/,
+  /^((?:.+\/)?vendor)\/(?:modules\.txt|autoload\.php)$/,
+];
+
+/** The folder of installed packages that this file gives away, if any. */
+export const dependencyFolderOf = (name: string): string | undefined =>
+  dependencyFolders.map((pattern) => pattern.exec(name)?.[1]).find(Boolean);
+
+/** A NUL, or a byte that isn't part of a valid character (lib/byte-text.ts). */
 export const isBinary = (text: string): boolean => /\0|\p{Surrogate}/u.test(text);
+
+/** Reading a file is mostly waiting, so this many are read at once. */
+const batchSize = 100;
 
 class Intake {
   readonly files: HomeFile[] = [];
   readonly leftOut: SkippedInput[] = [];
+  /** The skipped files that may contain passwords. */
+  readonly withheld: HomeFile[] = [];
+  /** The skipped folders of installed packages. */
+  readonly dependencies: string[] = [];
   private count = 0;
   private bytes = 0;
 
-  /**
-   * Whether to read the file, based on its name and size. `isPacked`: it came in a folder or a zip
-   * file.
-   */
-  admits(name: string, size: number, isPacked: boolean): boolean {
-    if (isUnwanted(name)) return false;
-    if (!isHomeName(name)) return this.leaveOut(name, 'unreadable');
-    if (isPacked && (isPrivateName(name) || settings.test(name)))
-      return this.leaveOut(name, 'private');
-    if (size > limits.fileBytes) return this.leaveOut(name, 'large');
-    this.bytes += size;
-    if (++this.count > limits.files || this.bytes > limits.allBytes) throw new TooMuch();
-    return true;
+  /** The files to read, based on their names and sizes. `isZipped`: they're in a zip file. */
+  admit(all: readonly Incoming[], isZipped: boolean): readonly Incoming[] {
+    const wanted = all.filter(({ name }) => !isUnwanted(name));
+    const found = [...new Set(wanted.flatMap(({ name }) => dependencyFolderOf(name) ?? []))];
+    const isIn = (name: string, folders: readonly string[]) =>
+      folders.some((folder) => name.startsWith(`${folder}/`));
+    const outermost = found.filter((folder) => !isIn(folder, found));
+    this.dependencies.push(...outermost);
+
+    return wanted.filter(({ name, size }) => {
+      if (isIn(name, outermost)) return false;
+      if (!isHomeName(name)) return this.leaveOut(name, 'unreadable');
+      if ((isZipped || name.includes('/')) && settings.test(name))
+        return this.leaveOut(name, 'private');
+      if (size > limits.fileBytes) return this.leaveOut(name, 'large');
+      this.bytes += size;
+      if (++this.count > limits.files || this.bytes > limits.allBytes) throw new TooMuch();
+      return true;
+    });
   }
 
+  /** `isPacked`: it came in a folder or a zip file, so the user may not know that it's there. */
   add(name: string, bytes: Uint8Array, isPacked: boolean): void {
-    const text = textOfBytes(bytes);
-    if (isPacked && isPrivateKey(text)) {
+    const text = textOfFile(bytes);
+    if (isPacked && (isPrivateName(name) || isPrivateKey(text))) {
+      this.withheld.push({ name, text });
       this.leaveOut(name, 'private');
-      return;
-    }
-
-    if (!isBinary(text) || isChartArchive(name)) {
-      this.files.push({ name, text });
-      return;
-    }
-
-    this.bytes -= bytes.length;
-    this.leaveOut(name, 'binary');
+    } else if (!isBinary(text) || isChartArchive(name)) this.files.push({ name, text });
+    else this.leaveOut(name, /\.(ya?ml|json|tpl)$/i.test(name) ? 'encoding' : 'binary');
   }
 
   leaveOut(name: string, why: SkippedInput['why']): false {
@@ -77,31 +98,57 @@ class Intake {
     return false;
   }
 
-  async take({ name, size, bytes }: Incoming): Promise<void> {
-    if (/^[^/]+\.zip$/i.test(name) && size <= limits.zipBytes) {
-      const { unzip } = await import('./unzip.ts');
-      const entries = await unzip(await bytes(), (inner, innerSize) =>
-        this.admits(inner, innerSize, true),
-      );
-      for (const [inner, content] of entries) this.add(inner, content, true);
-    } else if (this.admits(name, size, name.includes('/')))
-      this.add(name, await bytes(), name.includes('/'));
+  async unpack({ name, bytes }: Incoming, onProgress: Progress | undefined): Promise<void> {
+    const { listZip } = await import('./unzip.ts');
+    try {
+      const entries = this.admit(await listZip(await bytes()), true);
+      // One damaged entry rejects the whole zip file, so nothing is added until all are read.
+      const contents = new Map<string, Uint8Array>();
+      for (const [done, entry] of entries.entries()) {
+        if (done % batchSize === 0) onProgress?.(done, entries.length);
+        contents.set(entry.name, await entry.bytes());
+      }
+
+      for (const [inner, content] of contents) this.add(inner, content, true);
+    } catch (error) {
+      if (error instanceof TooMuch) throw error;
+      this.leaveOut(name, 'unreadable');
+    }
+  }
+
+  async read(batch: readonly Incoming[]): Promise<void> {
+    const contents = await Promise.all(batch.map(({ bytes }) => bytes().catch(() => undefined)));
+    for (const [at, { name }] of batch.entries()) {
+      const bytes = contents[at];
+      if (bytes === undefined) this.leaveOut(name, 'unreadable');
+      else this.add(name, bytes, name.includes('/'));
+    }
   }
 }
+
+export type Received = Pick<Intake, 'files' | 'leftOut' | 'withheld' | 'dependencies'>;
+
+const isZip = ({ name, size }: Incoming): boolean =>
+  /^[^/]+\.zip$/i.test(name) && size <= limits.zipBytes;
 
 /** @throws TooMuch if the files together exceed the limits. */
 export async function readIncoming(
   brought: readonly Incoming[],
-): Promise<Pick<Intake, 'files' | 'leftOut'>> {
+  onProgress?: Progress,
+): Promise<Received> {
   const intake = new Intake();
-  for (const file of brought) {
-    try {
-      await intake.take(file);
-    } catch (error) {
-      if (error instanceof TooMuch || isLoadError(error)) throw error;
-      intake.leaveOut(file.name, 'unreadable');
-    }
+  const loose = intake.admit(
+    brought.filter((file) => !isZip(file)),
+    false,
+  );
+
+  for (let done = 0; done < loose.length; done += batchSize) {
+    onProgress?.(done, loose.length);
+    await intake.read(loose.slice(done, done + batchSize));
   }
 
-  return { files: intake.files, leftOut: intake.leftOut };
+  for (const zip of brought.filter(isZip)) await intake.unpack(zip, onProgress);
+
+  const { files, leftOut, withheld, dependencies } = intake;
+  return { files, leftOut, withheld, dependencies };
 }

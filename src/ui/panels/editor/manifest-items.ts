@@ -1,9 +1,8 @@
 // The part of the file's menu that has to parse YAML: its snippets, and the list of its objects.
-import { defineTexts } from '#actions/text.ts';
-import { lineOf, objectsIn } from '#scene/apps/manifest-lines.ts';
+import { defineTexts } from '#text/text.ts';
+import { lineOf, objectsIn } from '#scene/draw/apps/manifest-lines.ts';
 import type { MenuItems } from '../../design/Menu.tsx';
 import { say } from '../../i18n/say.ts';
-import { showPanel } from '../../store/frame/show-panel.ts';
 import type { Page } from '../../store/page.ts';
 import { Insertions } from './insertions.ts';
 import type { OpenFile } from './open-file.ts';
@@ -23,7 +22,7 @@ export function manifestItems(page: Page, { path, text }: OpenFile): MenuItems {
     label,
     run() {
       page.files.open(path);
-      showPanel(page, 'files');
+      page.view.report({ type: 'fileOpened' });
       change();
     },
   });

@@ -1,8 +1,8 @@
 // What is marked in the open file. `Annotator.tsx` finds it, and loads only once there is a need.
-import { defineText } from '#actions/text.ts';
-import type { WrittenObject } from '#scene/apps/manifest-lines.ts';
-import { Store, useStoreState } from '../../store/store.ts';
-import { usePage } from '../../store/use-page.ts';
+import { defineText } from '#text/text.ts';
+import type { WrittenObject } from '#scene/draw/apps/manifest-lines.ts';
+import { Store, useStoreState } from '../../store/base/store.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 
 /** Lines and columns are 1-based. A note without a column applies to the whole line. */
 export interface Note {
@@ -13,12 +13,17 @@ export interface Note {
   readonly message: string;
   /** The word at its column, and what was probably meant. */
   readonly fix?: { readonly from: string; readonly to: string } | undefined;
+  /** The whole text as it was checked, and with the repair. */
+  readonly repair?: { readonly before: string; readonly after: string } | undefined;
 }
 
 export const changeTo = defineText('editor.change-to', 'Change {{from}} to {{to}}');
 
+export const fixIt = defineText('editor.fix-it', 'Fix it');
+
 /** The text with a note's fix. Undefined if it has none, or if the word has changed since. */
-export function withFix(text: string, { line, column = 1, fix }: Note): string | undefined {
+export function withFix(text: string, { line, column = 1, fix, repair }: Note): string | undefined {
+  if (repair?.before === text) return repair.after;
   if (fix === undefined) return undefined;
 
   const lines = text.split('\n');

@@ -1,8 +1,8 @@
 // Annotations on the lines of the open file: YAML errors, cluster problems, and differences from
 // the cluster.
 import { useEffect, useMemo, useState } from 'react';
-import { findSentence, verbatim } from '#actions/text.ts';
-import { describeRepair } from '#lesson/tutor/repairs.ts';
+import { findSentence, verbatim } from '#text/text.ts';
+import { describeRepair, withRepair } from '#lesson/tutor/repairs.ts';
 import type { Answers } from '#session/answers.ts';
 import { useSay } from '../../i18n/say.ts';
 import {
@@ -11,11 +11,11 @@ import {
   lineOf,
   objectsIn,
   type WrittenObject,
-} from '#scene/apps/manifest-lines.ts';
-import { useShownProblems } from '../../store/picture/shown-problems.ts';
-import { useAnswer } from '../../store/connection/use-answer.ts';
-import type { Project } from './project.ts';
-import { usePage, useScene } from '../../store/use-page.ts';
+} from '#scene/draw/apps/manifest-lines.ts';
+import { useShownProblems } from '../../store/hooks/shown-problems.ts';
+import { useAnswer } from '../../store/hooks/use-answer.ts';
+import type { Project } from '../../store/files/project.ts';
+import { usePage, useScene } from '../../store/hooks/use-page.ts';
 import type { Marks, Note } from './marks-store.ts';
 import type { OpenFile } from './open-file.ts';
 import { panelsLabels } from '../../labels/panels.ts';
@@ -23,13 +23,15 @@ import { panelsLabels } from '../../labels/panels.ts';
 type Mistake = Answers['check-yaml']['problems'][number];
 interface Reading {
   readonly path: string;
+  readonly text: string;
   readonly objects: readonly WrittenObject[];
   readonly mistakes: readonly Mistake[];
 }
-const unread: Reading = { path: '', objects: [], mistakes: [] };
+const unread: Reading = { path: '', text: '', objects: [], mistakes: [] };
 const pauseMs = 250;
 
-const isUnreadable = ({ kind }: Mistake): boolean => kind === 'syntax' || kind === 'tab';
+const isUnreadable = ({ kind, severity }: Mistake): boolean =>
+  kind === 'syntax' || kind === 'tab' || (kind === 'pasted' && severity === 'error');
 const isIncomplete = ({ kind }: Mistake): boolean =>
   kind === 'missing-field' || kind === 'unknown-kind' || kind === 'not-an-object';
 
@@ -38,9 +40,16 @@ const isIncomplete = ({ kind }: Mistake): boolean =>
  * files may be partial manifests.
  */
 function appliesTo(path: string, kind: Project['kind'] | undefined, mistake: Mistake): boolean {
-  if (!/\.(ya?ml|json)$/.test(path)) return false;
-  if (kind === 'chart') return isUnreadable(mistake) && !path.includes('/templates/');
-  return kind === 'manifest' || !isIncomplete(mistake);
+  if (kind !== 'manifest' && !/\.(ya?ml|json)$/.test(path)) return false;
+  if (kind === 'chart')
+    return (isUnreadable(mistake) || mistake.kind === 'pasted') && !path.includes('/templates/');
+
+  // Kustomize reads `yes` and `on` as strings.
+  const isWord = /^(y|n|yes|no|on|off)$/i.test(
+    mistake.repair?.slip === 'quote' ? mistake.repair.word : '',
+  );
+
+  return kind === 'manifest' || !(isIncomplete(mistake) || isWord);
 }
 
 /**
@@ -62,6 +71,7 @@ function useReading({ path, text }: OpenFile): Reading {
       const isYaml = !mistakes.some(isUnreadable);
       setReading((last) => ({
         path,
+        text,
         mistakes,
         objects: !isYaml && last.path === path ? last.objects : objectsIn(text),
       }));
@@ -81,22 +91,34 @@ function fixOf({ params: { field, near } }: Mistake): Note['fix'] {
 }
 
 /** A mistake with a repair is marked on the line to change, which may not be where it was noticed. */
-function noteOf(mistake: Mistake, say: ReturnType<typeof useSay>): Note {
+function noteOf(mistake: Mistake, text: string, say: ReturnType<typeof useSay>): Note {
   const { repair, kind, params, severity } = mistake;
   // A misspelled field's own note already names the right one, and has a quick fix.
   if (repair === undefined || (repair.slip === 'spelling' && 'near' in params)) {
     const sentence = findSentence(panelsLabels, `problem.yaml.${kind}`, { ...params });
-    return { ...mistake, fix: fixOf(mistake), message: say(sentence ?? verbatim(mistake.message)) };
+    return {
+      ...mistake,
+      repair: undefined,
+      fix: fixOf(mistake),
+      message: say(sentence ?? verbatim(mistake.message)),
+    };
   }
 
   const { sentence, detail } = describeRepair(repair);
-  // The backticks stay, because they show where the text to write ends.
-  return { line: repair.line, severity, message: `${say(sentence)} ${say(detail)}` };
+  // A beginner learns from correcting their own slip, but not from cleaning up after a blog.
+  const hasButton = ['pasted', 'curly', 'unclosed', 'equals'].includes(repair.slip);
+  return {
+    line: repair.line,
+    severity,
+    // The backticks stay, because they show where the text to write ends.
+    message: repair.slip === 'pasted' ? say(sentence) : `${say(sentence)} ${say(detail)}`,
+    repair: hasButton ? { before: text, after: withRepair(text, repair) } : undefined,
+  };
 }
 
 export function useFoundMarks(file: OpenFile): Marks {
   const say = useSay();
-  const { path, objects, mistakes } = useReading(file);
+  const { path, text, objects, mistakes } = useReading(file);
   const { isEdited } = file;
   const kind = file.project?.kind;
   const problems = useShownProblems();
@@ -113,7 +135,7 @@ export function useFoundMarks(file: OpenFile): Marks {
   const placed = useMemo(() => {
     const related: number[] = [];
     const own = mistakes.filter((each) => appliesTo(path, kind, each));
-    const notes = own.map((mistake) => noteOf(mistake, say));
+    const notes = own.map((mistake) => noteOf(mistake, text, say));
     if (own.some(isUnreadable)) return { notes, related };
 
     for (const { rule, title, sentence, level, places } of problems) {
@@ -136,7 +158,7 @@ export function useFoundMarks(file: OpenFile): Marks {
     }
 
     return { notes, related };
-  }, [problems, objects, mistakes, differing, path, kind, isEdited, say]);
+  }, [problems, objects, mistakes, differing, path, text, kind, isEdited, say]);
 
   return useMemo(
     () => ({ path, objects, differing, ...placed }),

@@ -1,8 +1,8 @@
 // The file that the editor shows.
-import { draftPathOf } from '../../store/files/drafts.ts';
-import { helloPath, nameOf, tabsOf, textsOf } from '../../store/files/files-store.ts';
-import { useDrafts, useFiles, useTerminal } from '../../store/use-page.ts';
-import { projectOf, type Project } from './project.ts';
+import { draftPathOf } from '../../store/files/draft-store.ts';
+import { byName, helloPath, nameOf, tabsOf, textsOf } from '../../store/files/files-store.ts';
+import { useDrafts, useFiles, useTerminal } from '../../store/hooks/use-page.ts';
+import { projectOf, type Project } from '../../store/files/project.ts';
 
 export interface OpenFile {
   readonly path: string;
@@ -29,7 +29,7 @@ export function useOpenFile() {
   const opened = tabsOf(state, unsaved);
   const path = opened.find((each) => each === state.chosen) ?? opened.at(-1) ?? helloPath;
   const text = texts[path] ?? '';
-  const project = projectOf(nameOf(path), Object.keys(texts).map(nameOf));
+  const project = projectOf(nameOf(path), byName(texts));
 
   const file: OpenFile = {
     path,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { overlaysOf } from './overlays.ts';
+import { generatorFilesOf, overlaysOf } from './overlays.ts';
 
 const files = {
   'app/base/kustomization.yaml': 'resources: [site.yaml]',
@@ -16,4 +16,13 @@ it.each([
   ['other', []],
 ])('finds the overlays of %s', (base, overlays) => {
   expect(overlaysOf(base, files)).toEqual(overlays);
+});
+
+it('finds the files that the generators of an overlay and its base read', () => {
+  const generated = {
+    'base/kustomization.yaml': 'secretGenerator: [{files: [key=tls/tls.key]}, null]',
+    'prod/kustomization.yaml': 'resources: [../base]\nconfigMapGenerator: [{envs: [.env]}]',
+    'dev/kustomization.yaml': 'resources: [../base]\nsecretGenerator: [{env: dev.env}]',
+  };
+  expect(generatorFilesOf('prod', generated)).toEqual(['prod/.env', 'base/tls/tls.key']);
 });

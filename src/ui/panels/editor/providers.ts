@@ -1,5 +1,5 @@
 // Monaco's providers for manifests: completion, snippets, field documentation and quick fixes.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { say } from '../../i18n/say.ts';
 import type { Page } from '../../store/page.ts';
 import { changeTo, MarksStore, withFix } from './marks-store.ts';

@@ -1,7 +1,7 @@
 // Inserts every snippet into whole manifests, and applies the result to a cluster.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
 import { checkYaml } from '#session/yaml/yaml-check.ts';
 import { completeYaml } from '#session/yaml/yaml-completion.ts';
 import { explainYaml } from '#session/yaml/yaml-help.ts';

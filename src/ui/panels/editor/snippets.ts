@@ -1,12 +1,18 @@
 // The settings and objects that people add to a workload most often. Each takes the file's own
 // names, labels and port, so that it can be applied as it is.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { lineOf, objectAt, objectsIn, type WrittenObject } from '#scene/apps/manifest-lines.ts';
-import type { Edit } from '#scene/diagnosis/problem.ts';
-import { refOf } from '#scene/view/catalog.ts';
-import { templateFields, valueAt, type Field } from '#scene/view/relations.ts';
+import {
+  lineOf,
+  objectAt,
+  objectsIn,
+  type WrittenObject,
+} from '#scene/draw/apps/manifest-lines.ts';
+import type { Edit } from '#scene/judge/diagnosis/problem.ts';
+import { refOf } from '#scene/model/catalog.ts';
+import { templateFields, type Field } from '#scene/model/relations.ts';
 import { writeEdit } from '../../pictures/problems/write-edits.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 const labels = defineTexts('snippet', {
   readinessProbe: 'Readiness probe',

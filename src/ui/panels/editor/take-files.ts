@@ -1,6 +1,6 @@
 // Downloads a file, the laptop's home folder, or the cluster's objects to the user's computer.
 import { zipSync } from 'fflate';
-import { bytesOfText } from '#api/meta/byte-text.ts';
+import { bytesOfText } from '#lib/byte-text.ts';
 import { say } from '../../i18n/say.ts';
 import { nameOf } from '../../store/files/files-store.ts';
 import { confirmAndDownload } from '../credentials.ts';

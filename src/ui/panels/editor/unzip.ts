@@ -24,34 +24,30 @@ function decodeText(bytes: Uint8Array, encoding: string): string | undefined {
 const nameOf = ({ filename }: FileEntry): string => filename.replaceAll('\\', '/');
 
 /**
- * Returns the files that the zip file's directory lists and `admits` accepts, by name.
- * @throws if the zip file is damaged, or as soon as a file exceeds its declared size.
+ * The files that the zip file's directory lists. Reading one throws if it's damaged, or as soon as it
+ * exceeds its declared size.
  */
-export async function unzip(
-  zip: Uint8Array,
-  admits: (name: string, size: number) => boolean,
-): Promise<Map<string, Uint8Array>> {
+export async function listZip(zip: Uint8Array) {
   configure({ chunkSize, useWebWorkers: false });
 
-  // `admits` refuses a name such as `../a`, without refusing the other files.
+  // The caller skips a name such as `../a`, and keeps the other files.
   const reader = new ZipReader(new Uint8ArrayReader(zip), {
     decodeText,
     filenameValidation: 'tolerant',
   });
 
-  const admitted: FileEntry[] = [];
+  const checks = { checkCrc32: true, checkOverlappingEntry: true };
+  const files = [];
   let count = 0;
   for await (const entry of reader.getEntriesGenerator()) {
-    const size = Math.max(entry.compressedSize, entry.uncompressedSize);
-    if (!entry.directory && !nameOf(entry).endsWith('/') && admits(nameOf(entry), size))
-      admitted.push(entry);
+    if (!entry.directory && !nameOf(entry).endsWith('/'))
+      files.push({
+        name: nameOf(entry),
+        size: Math.max(entry.compressedSize, entry.uncompressedSize),
+        bytes: () => entry.getData(new Uint8ArrayWriter(), checks),
+      });
     if (++count % entriesPerTask === 0) await new Promise((resolve) => setTimeout(resolve));
   }
-
-  const files = new Map<string, Uint8Array>();
-  const checks = { checkCrc32: true, checkOverlappingEntry: true };
-  for (const entry of admitted)
-    files.set(nameOf(entry), await entry.getData(new Uint8ArrayWriter(), checks));
 
   return files;
 }

@@ -1,7 +1,7 @@
 // Loads Monaco once the user works in the light editor, and finds a calm moment for it to take over.
 import { useEffect, useState, type RefObject } from 'react';
 import { currentLanguage } from '../../i18n/set-up.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import type { Handover } from './PlainEditor.tsx';
 import { flushSync } from 'react-dom';
 

@@ -1,9 +1,9 @@
 // Links the open file to the picture: its unapplied objects are drawn dashed, and selecting a line
 // or an object highlights the other.
 import { useEffect } from 'react';
-import { lineOf, objectAt, type WrittenObject } from '#scene/apps/manifest-lines.ts';
+import { lineOf, objectAt, type WrittenObject } from '#scene/draw/apps/manifest-lines.ts';
 import type { Page } from '../../store/page.ts';
-import { usePage, useView } from '../../store/use-page.ts';
+import { usePage, useView } from '../../store/hooks/use-page.ts';
 
 /** If the file omits the namespace, this uses the stored object's namespace, or else `default`. */
 function refOf(page: Page, { kind, namespace, name }: WrittenObject): string {

@@ -1,14 +1,15 @@
 // Shows every key under /registry at every revision, and what changed between a key's revisions.
 import { useState } from 'react';
 import { diffLines } from 'diff';
-import { printYaml } from '#api/yaml/print-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
 import type { KeyVersion } from '#session/answers.ts';
+import { useFirstItems } from '../../design/ShowMore.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { clock } from '../../i18n/format.ts';
 import { EtcdKeys } from '../inspector/EtcdKeys.tsx';
-import { useAnswer } from '../../store/connection/use-answer.ts';
+import { useAnswer } from '../../store/hooks/use-answer.ts';
 import { Button } from '../../design/Button.tsx';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { etcdLabels } from '../../labels/etcd.ts';
 import panels from '../panels.module.css';
 import css from './etcd.module.css';
@@ -31,7 +32,7 @@ export function KeyExplorer() {
   );
 }
 
-function KeyHistory({ name }: { readonly name: string }) {
+export function KeyHistory({ name }: { readonly name: string }) {
   const page = usePage();
   const say = useSay();
   const versions = useAnswer({ query: 'key-history', key: name }) ?? [];
@@ -42,32 +43,31 @@ function KeyHistory({ name }: { readonly name: string }) {
       : versions.findIndex((each) => each.revision === chosen);
   const version = versions[at];
   const before = versions[at - 1];
+  const [listed, more] = useFirstItems(versions.toReversed(), 60);
   return (
     <>
       <h3 className={css.key} translate="no">
         {name}
       </h3>
       <ol className={css.versions} aria-label={say(etcdLabels['keys.history']())}>
-        {versions
-          .slice(-60)
-          .reverse()
-          .map((each) => (
-            <li key={each.revision}>
-              <button
-                type="button"
-                aria-pressed={each === version}
-                onClick={() => setChosen(each.revision)}
-                onDoubleClick={() => page.session.control({ control: 'seek', toMs: each.atMs })}
-              >
-                {say(etcdLabels['keys.revision']({ revision: each.revision }))}
-                <small>
-                  {clock(each.atMs)}
-                  {each.value === null ? ` · ${say(etcdLabels['keys.deleted']())}` : ''}
-                </small>
-              </button>
-            </li>
-          ))}
+        {listed.map((each) => (
+          <li key={each.revision}>
+            <button
+              type="button"
+              aria-pressed={each === version}
+              onClick={() => setChosen(each.revision)}
+              onDoubleClick={() => page.session.control({ control: 'seek', toMs: each.atMs })}
+            >
+              {say(etcdLabels['keys.revision']({ revision: each.revision }))}
+              <small>
+                {clock(each.atMs)}
+                {each.value === null ? ` · ${say(etcdLabels['keys.deleted']())}` : ''}
+              </small>
+            </button>
+          </li>
+        ))}
       </ol>
+      {more}
       {version !== undefined && <Difference before={before} after={version} />}
     </>
   );

@@ -1,11 +1,11 @@
 // Shows the members, how many more can fail, and their election.
 import { useState } from 'react';
-import type { ProcessRecord } from '#scene/history/records.ts';
+import type { ProcessRecord } from '#scene/record/records.ts';
 import { useSay } from '../../i18n/say.ts';
-import { useProcessView } from '../../store/connection/use-answer.ts';
+import { useProcessView } from '../../store/hooks/use-answer.ts';
 import { rankQuorum, type Quorum } from './quorum.ts';
 import { LiveCloseUp } from '../../pictures/PageCloseUp.tsx';
-import { useScene, useRun } from '../../store/use-page.ts';
+import { useScene, useRun } from '../../store/hooks/use-page.ts';
 import { etcdLabels } from '../../labels/etcd.ts';
 import panels from '../panels.module.css';
 import css from './etcd.module.css';

@@ -6,7 +6,7 @@ import { useSay } from '../../i18n/say.ts';
 import { Button } from '../../design/Button.tsx';
 import { clock } from '../../i18n/format.ts';
 import { delayMessage, dropMessage } from '../../store/commands/actions.ts';
-import { useRun, usePage } from '../../store/use-page.ts';
+import { useRun, usePage } from '../../store/hooks/use-page.ts';
 import type { Page } from '../../store/page.ts';
 import { etcdLabels } from '../../labels/etcd.ts';
 import panels from '../panels.module.css';
@@ -40,7 +40,7 @@ export function Messages() {
     <>
       <p className={panels.soft}>{say(etcdLabels['messages.about']())}</p>
       <div className={css.row}>
-        <Button kind="primary" onClick={next}>
+        <Button kind="primary" onClick={next} data-repeats>
           {say(etcdLabels['messages.next']())}
         </Button>
         {!playing && messages.length > 0 && (
@@ -96,9 +96,7 @@ function Message({
       ? page.errors.catch(
           page.session
             .query({ query: 'message', id: message.id })
-            .then((answer) =>
-              setBody(JSON.stringify(answer?.body ?? null, undefined, 2).slice(0, 4000)),
-            ),
+            .then((answer) => setBody(JSON.stringify(answer?.body ?? null, undefined, 2))),
         )
       : setBody(undefined);
 

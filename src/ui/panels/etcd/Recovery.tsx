@@ -1,12 +1,13 @@
 // Disaster recovery as a drill: each step is a command to run on a specific machine.
 import { useState } from 'react';
+import { useFirstItems } from '../../design/ShowMore.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { Button } from '../../design/Button.tsx';
 import { loseDisk } from '../../store/commands/actions.ts';
 import type { LostWrites } from '#session/protocol.ts';
 import { LineToRun } from '../LineToRun.tsx';
 import { drillLines, snapshotFile } from './drill.ts';
-import { useScene, usePage } from '../../store/use-page.ts';
+import { useScene, usePage } from '../../store/hooks/use-page.ts';
 import type { Page } from '../../store/page.ts';
 import { etcdLabels } from '../../labels/etcd.ts';
 import panels from '../panels.module.css';
@@ -66,6 +67,7 @@ function Lost({ machine }: { readonly machine: string }) {
     answer === undefined || answer === 'none'
       ? []
       : [...answer.writes].sort((a, b) => Number(isLease(a.key)) - Number(isLease(b.key)));
+  const [listed, more] = useFirstItems(writes, maxShown);
 
   return (
     <section aria-label={say(etcdLabels['recovery.lostTitle']())}>
@@ -81,17 +83,13 @@ function Lost({ machine }: { readonly machine: string }) {
         </p>
       )}
       <ul data-lost className={css.lost}>
-        {writes.slice(0, maxShown).map(({ key, what }) => (
+        {listed.map(({ key, what }) => (
           <li key={key} data-what={what}>
             <code>{key}</code> {say(etcdLabels[`recovery.gone.${what}`]())}
           </li>
         ))}
       </ul>
-      {writes.length > maxShown ? (
-        <p className={panels.soft}>
-          {say(etcdLabels['recovery.more']({ count: writes.length - maxShown }))}
-        </p>
-      ) : null}
+      {more}
     </section>
   );
 }

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { createCluster } from '#cluster/create-cluster.ts';
 import type { World } from '#kernel/world.ts';
-import type { MachineRecord } from '#scene/history/records.ts';
+import type { MachineRecord } from '#scene/record/records.ts';
 import { drillLines } from './drill.ts';
 
 function sh(

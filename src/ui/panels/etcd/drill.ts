@@ -1,6 +1,6 @@
 // The recovery drill's commands for the current cluster. The first control plane node is restored
 // from a snapshot, and the others delete their data and rejoin.
-import type { MachineRecord } from '#scene/history/records.ts';
+import type { MachineRecord } from '#scene/record/records.ts';
 
 type DrillStep =
   | 'save'

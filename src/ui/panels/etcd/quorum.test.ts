@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ProcessRecord, RaftRecord } from '#scene/history/records.ts';
+import type { ProcessRecord, RaftRecord } from '#scene/record/records.ts';
 import { rankQuorum } from './quorum.ts';
 
 function member(

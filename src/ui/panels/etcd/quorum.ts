@@ -1,6 +1,6 @@
 // Computes etcd's quorum state: which members can reach each other, and how many more can fail.
-import type { FaultRecord, ProcessRecord } from '#scene/history/records.ts';
-import { quorumOf, readEtcd } from '#scene/facts/etcd.ts';
+import type { FaultRecord, ProcessRecord } from '#scene/record/records.ts';
+import { quorumOf, readEtcd } from '#scene/model/facts/etcd.ts';
 
 interface MemberState {
   readonly machine: string;

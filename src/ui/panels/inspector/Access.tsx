@@ -1,6 +1,6 @@
 // Shows the RBAC rules of a service account, a binding or a role.
 import { useSay } from '../../i18n/say.ts';
-import { useAnswer } from '../../store/connection/use-answer.ts';
+import { useAnswer } from '../../store/hooks/use-answer.ts';
 import { appsLabels } from '../../labels/apps.ts';
 import panels from '../panels.module.css';
 import css from './inspector.module.css';

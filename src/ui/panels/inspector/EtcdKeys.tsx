@@ -1,10 +1,12 @@
 // Shows the keys under /registry, currently or at any past revision.
 import { useState } from 'react';
-import { printYaml } from '#api/yaml/print-yaml.ts';
-import { defineTexts } from '#actions/text.ts';
-import type { KeyEntry } from '#scene/history/key-store.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
+import { defineTexts } from '#text/text.ts';
+import type { KeyEntry } from '#scene/record/key-store.ts';
 import { useSay } from '../../i18n/say.ts';
-import { useAnswer } from '../../store/connection/use-answer.ts';
+import { ShowMore } from '../../design/ShowMore.tsx';
+import { useGrowingAnswer } from './use-growing-answer.ts';
 import { panelsLabels } from '../../labels/panels.ts';
 import panels from '../panels.module.css';
 import css from './inspector.module.css';
@@ -20,35 +22,13 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
   const [prefix, setPrefix] = useState('/registry/');
   const [revision, setRevision] = useState<number>();
   const [open, setOpen] = useState<string>();
-  const answer = useAnswer({
-    query: 'etcd-keys',
-    prefix,
-    limit: 400,
-    ...(revision === undefined ? {} : { revision }),
-  });
-  const own =
-    useAnswer(
-      prefix === '/registry/'
-        ? {
-            query: 'etcd-keys',
-            prefix,
-            limit: 6,
-            isOwn: true,
-            ...(revision === undefined ? {} : { revision }),
-          }
-        : undefined,
-    )?.keys ?? [];
-  const last = answer?.revision ?? 0;
-  const folders = new Map<string, number>();
-  const keys = (answer?.keys ?? []).filter(({ key }) => {
-    const rest = key.slice(prefix.length);
-    const slash = rest.indexOf('/');
-    if (slash < 0) return true;
-
-    const folder = prefix + rest.slice(0, slash + 1);
-    folders.set(folder, (folders.get(folder) ?? 0) + 1);
-    return false;
-  });
+  const query = { query: 'etcd-keys', prefix, ...definedFields({ revision }) } as const;
+  const all = useGrowingAnswer((limit) => ({ ...query, limit, hasFolders: true }), 200);
+  const own = useGrowingAnswer(
+    (limit) => (prefix === '/registry/' ? { ...query, limit, isOwn: true } : undefined),
+    6,
+  );
+  const { keys = [], folders = {}, revision: last = 0 } = all.answer ?? {};
   const up =
     prefix === '/registry/'
       ? undefined
@@ -97,24 +77,25 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
           }
         />
       </label>
-      {own.length > 0 && (
+      {own.answer?.keys[0] && (
         <>
           <h3 className={css.heading}>{say(texts.own())}</h3>
           <ul className={css.keys} data-own-keys>
-            {own.map(rowOf)}
+            {own.answer.keys.map(rowOf)}
           </ul>
+          {own.answer.more && <ShowMore onClick={own.grow} />}
           <h3 className={css.heading}>{say(texts.all())}</h3>
         </>
       )}
       <ul className={css.keys}>
         {up !== undefined && (
           <li>
-            <button type="button" onClick={() => setPrefix(up)}>
+            <button type="button" onClick={() => setPrefix(up)} data-repeats>
               ‹ {up}
             </button>
           </li>
         )}
-        {[...folders].map(([folder, count]) => (
+        {Object.entries(folders).map(([folder, count]) => (
           <li key={folder}>
             <button type="button" onClick={() => setPrefix(folder)}>
               {folder} <small>{count}</small>
@@ -123,6 +104,7 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
         ))}
         {keys.map(rowOf)}
       </ul>
+      {all.answer?.more && <ShowMore onClick={all.grow} />}
     </div>
   );
 }

@@ -2,7 +2,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import { useSay } from '../../i18n/say.ts';
 import { describeLinks } from '../../pictures/apps/links.ts';
-import { useApps } from '../../store/use-page.ts';
+import { useApps } from '../../store/hooks/use-page.ts';
 import { Nothing } from './views.tsx';
 import { appsLabels } from '../../labels/apps.ts';
 import css from './inspector.module.css';

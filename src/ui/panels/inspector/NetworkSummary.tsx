@@ -1,11 +1,11 @@
 // The first lines on the card of a Service or a NetworkPolicy, which summarize what it does.
 import type { Service } from '#api/generated/core-v1.ts';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
-import type { ObjectRecord } from '#scene/history/records.ts';
+import type { ObjectRecord } from '#scene/record/records.ts';
 import { useSay } from '../../i18n/say.ts';
-import { useAnswer } from '../../store/connection/use-answer.ts';
+import { useAnswer } from '../../store/hooks/use-answer.ts';
 import { describePolicy, describeService } from './network-texts.ts';
-import { useScene } from '../../store/use-page.ts';
+import { useScene } from '../../store/hooks/use-page.ts';
 import css from './inspector.module.css';
 
 export function NetworkSummary({

@@ -1,15 +1,15 @@
 // The first tab of every selection: one sentence, a few facts, its problems, a live picture of its
 // job, and what happens without it.
 import { Fragment } from 'react';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { isLost, podVerdict } from '#scene/facts/verdicts.ts';
-import type { Space } from '#scene/apps/graph.ts';
-import { subjectOf } from '#scene/closeups/subject-of.ts';
-import { forecastLoss } from '#scene/diagnosis/impact.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
-import type { Box, Fact, Overview } from '#scene/overview/model.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { isLost, podVerdict } from '#scene/model/facts/verdicts.ts';
+import type { Space } from '#scene/model/apps/graph.ts';
+import { subjectOf } from '#scene/model/closeups/subject-of.ts';
+import { forecastLoss } from '#scene/judge/diagnosis/impact.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
+import type { Box, Fact, Overview } from '#scene/draw/overview/model.ts';
 import { reasonFor } from '#scene/reason.ts';
-import { refOf } from '#scene/view/catalog.ts';
+import { refOf } from '#scene/model/catalog.ts';
 import { say } from '../../i18n/say.ts';
 import { useWords } from '../../pictures/diagram/boxes.tsx';
 import { DiagramView } from '../../pictures/diagram/DiagramView.tsx';
@@ -17,22 +17,22 @@ import { isControlPlanePart, processLook } from '../../pictures/map/machines/loo
 import { LiveCloseUp } from '../../pictures/PageCloseUp.tsx';
 import { ProblemNote } from '../../pictures/problems/ProblemNote.tsx';
 import { VisitorsLane } from '../../pictures/timeline/VisitorsLane.tsx';
-import { parseElementId } from '../../store/frame/view-store.ts';
 import type { Page } from '../../store/page.ts';
 import {
   hasStandIn,
   rankScene,
   type SceneState,
   machineFacts,
-} from '../../store/picture/scene-store.ts';
-import { useShownProblems } from '../../store/picture/shown-problems.ts';
-import { useApps, usePage, useScene } from '../../store/use-page.ts';
+} from '../../store/mirror/scene-store.ts';
+import { useShownProblems } from '../../store/hooks/shown-problems.ts';
+import { useApps, usePage, useScene } from '../../store/hooks/use-page.ts';
 import { VisitorsControl } from '../browser/VisitorsControl.tsx';
 import { NetworkSummary } from './NetworkSummary.tsx';
 import { ownProblems } from './own-problems.ts';
 import { Enlarge } from './views.tsx';
 import { uiLabels } from '../../labels/ui.ts';
 import { aboutLabels } from '../../labels/about.ts';
+import { parseElementId } from '../../store/workspace/element-id.ts';
 import panels from '../panels.module.css';
 import css from './layout.module.css';
 

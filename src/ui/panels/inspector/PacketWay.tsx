@@ -1,14 +1,16 @@
 // Traces a packet to a Service or an address through DNS, kube-proxy's rules, routes and links. The
 // path is described here and drawn on the picture.
-import { useEffect, useId, useMemo, useState } from 'react';
+import * as v from 'valibot';
+import { useEffect, useId, useMemo } from 'react';
 import { useSay } from '../../i18n/say.ts';
-import type { Place } from '../../store/types.ts';
+import type { Place } from '../../store/base/types.ts';
 import panels from '../panels.module.css';
 import { targetsOf } from '../browser/targets.ts';
-import { useAnswer } from '../../store/connection/use-answer.ts';
-import { useScene, usePage } from '../../store/use-page.ts';
+import { useAnswer } from '../../store/hooks/use-answer.ts';
+import { useScene, usePage } from '../../store/hooks/use-page.ts';
 import type { Page } from '../../store/page.ts';
 import { panelsLabels } from '../../labels/panels.ts';
+import { useFormState } from '../../store/hooks/use-stored.ts';
 import css from './inspector.module.css';
 
 interface WayHop {
@@ -49,7 +51,7 @@ export function PacketWay({ from, start }: { readonly from: string; readonly sta
     () => [...(services === '' ? [] : services.split(' ')), ...always],
     [services],
   );
-  const [typed, setTyped] = useState<string>();
+  const [typed, setTyped] = useFormState('packet target', v.string());
   const to = typed ?? targets[0] ?? '';
   const way = useAnswer(to.trim() === '' ? undefined : { query: 'path', from, to: to.trim() });
   useEffect(() => {

@@ -1,19 +1,20 @@
 // A form for a stand-in's annotations (docs/stand-ins.md), which kubectl then sets on the pod's
 // workload.
-import { useState } from 'react';
-import { findSentence, verbatim } from '#actions/text.ts';
+import * as v from 'valibot';
+import { findSentence, verbatim } from '#text/text.ts';
 import { standInAnnotations, standInPrefix } from '#api/core/stand-in-annotations.ts';
-import type { PodRecord } from '#scene/history/records.ts';
+import type { PodRecord } from '#scene/record/records.ts';
 import { useSay } from '../../i18n/say.ts';
 import { Button } from '../../design/Button.tsx';
 import { Field } from '../../design/Field.tsx';
 import { runAndTell } from '../../store/commands/actions.ts';
-import { useAnswer } from '../../store/connection/use-answer.ts';
+import { useAnswer } from '../../store/hooks/use-answer.ts';
 import panels from '../panels.module.css';
 import css from './inspector.module.css';
 import { findTemplateOwner, annotationPatchLine } from '../../store/commands/annotate-stand-in.ts';
-import { useScene, usePage } from '../../store/use-page.ts';
+import { useScene, usePage } from '../../store/hooks/use-page.ts';
 import { aboutLabels } from '../../labels/about.ts';
+import { useFormState } from '../../store/hooks/use-stored.ts';
 
 const examples: Readonly<Record<string, string>> = {
   'listens-after': '40s',
@@ -41,8 +42,11 @@ export function StandIn({ pod }: { readonly pod: PodRecord }) {
     namespace: pod.namespace,
     name: pod.name,
   });
-  const [typed, setTyped] = useState<Readonly<Record<string, string>>>({});
   const owner = findTemplateOwner(pod, [...objects.values()]);
+  const [typed = {}, setTyped] = useFormState(
+    `stand-in ${pod.namespace}/${owner.kind}/${owner.name}`,
+    v.record(v.string(), v.string()),
+  );
   const line = annotationPatchLine(owner, pod.namespace, typed);
   if (line === undefined)
     return <p className={panels.soft}>{say(aboutLabels['tell.fixed'](owner))}</p>;
@@ -63,7 +67,7 @@ export function StandIn({ pod }: { readonly pod: PodRecord }) {
       data-stand-in
       onSubmit={(event) => {
         event.preventDefault();
-        page.errors.catch(runAndTell(page, line));
+        page.errors.catch(runAndTell(page, line).then(() => setTyped(undefined)));
       }}
     >
       <p className={panels.soft}>{say(aboutLabels['tell.about'](owner))}</p>

@@ -1,15 +1,15 @@
 // Names a selection, and says what that kind of thing is for.
-import { defineTexts, findSentence, verbatim } from '#actions/text.ts';
+import { defineTexts, findSentence, verbatim } from '#text/text.ts';
 import { isKubernetesGroup } from '#api/meta/well-known.ts';
-import { shortMachine, spokenName } from '#scene/history/names.ts';
-import type { MachineRecord, ObjectRecord, SceneRecord } from '#scene/history/records.ts';
-import { containerOfProcess, jobOf, policyAgent } from '#scene/history/well-known.ts';
+import { shortMachine, spokenName } from '#scene/record/names.ts';
+import type { MachineRecord, ObjectRecord, SceneRecord } from '#scene/record/records.ts';
+import { containerOfProcess, jobOf, policyAgent } from '#scene/record/well-known.ts';
 import { say } from '../../i18n/say.ts';
 import { isNodeRole } from '../../pictures/map/machines/looks.ts';
-import { parseElementId } from '../../store/frame/view-store.ts';
 import type { Page } from '../../store/page.ts';
 import { aboutLabels } from '../../labels/about.ts';
 import { uiLabels } from '../../labels/ui.ts';
+import { parseElementId } from '../../store/workspace/element-id.ts';
 
 const texts = defineTexts('details.name', {
   on: 'on {{machine}}',

@@ -1,23 +1,20 @@
 // Lists that lead to what the map may not draw: a machine's contents, and a component's connections.
-import { shortMachine } from '#scene/history/names.ts';
-import type { MachineRecord, ProcessRecord, WireRecord } from '#scene/history/records.ts';
-import type { Block, Box } from '#scene/overview/model.ts';
+import { shortMachine } from '#scene/record/names.ts';
+import type { MachineRecord, ProcessRecord, WireRecord } from '#scene/record/records.ts';
+import type { Block, Box } from '#scene/draw/overview/model.ts';
+import { useFirstItems } from '../../design/ShowMore.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { DiagramView } from '../../pictures/diagram/DiagramView.tsx';
 import { chipProgram, processLook } from '../../pictures/map/machines/looks.ts';
-import { useScene } from '../../store/use-page.ts';
+import { useScene } from '../../store/hooks/use-page.ts';
 import { programName } from './describe.ts';
 import { Nothing } from './views.tsx';
 import { uiLabels } from '../../labels/ui.ts';
 
 const maxBoxes = 120;
 
-function chips(title: string, boxes: readonly Box[]): Block[] {
-  const note = boxes.length > maxBoxes ? '…' : undefined;
-  return boxes.length === 0
-    ? []
-    : [{ shape: 'chips', title, boxes: boxes.slice(0, maxBoxes), note }];
-}
+const chips = (title: string, boxes: readonly Box[]): Block[] =>
+  boxes.length === 0 ? [] : [{ shape: 'chips', title, boxes }];
 
 export function Contents({ machine: { name, on } }: { readonly machine: MachineRecord }) {
   const say = useSay();
@@ -70,9 +67,12 @@ export function Connections({ process: { machine, name } }: { readonly process: 
       };
     });
 
-  return boxes.length === 0 ? (
-    <Nothing />
-  ) : (
-    <DiagramView blocks={chips(say(uiLabels['inspector.wires']()), boxes)} />
+  const [listed, more] = useFirstItems(boxes, maxBoxes);
+  if (boxes.length === 0) return <Nothing />;
+  return (
+    <>
+      <DiagramView blocks={chips(say(uiLabels['inspector.wires']()), listed)} />
+      {more}
+    </>
   );
 }

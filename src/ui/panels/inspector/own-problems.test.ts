@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Problem } from '#scene/diagnosis/problem.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { Problem } from '#scene/judge/diagnosis/problem.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import { ownProblems } from './own-problems.ts';
 
 const web = 'Deployment/default/web';

@@ -1,7 +1,7 @@
 // Chooses the problems that a selection's Overview shows.
-import type { Problem } from '#scene/diagnosis/problem.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
-import { parseRef } from '#scene/view/catalog.ts';
+import type { Problem } from '#scene/judge/diagnosis/problem.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
+import { parseRef } from '#scene/model/catalog.ts';
 
 /** A workload suffers from every lost node, but a scheduled pod only from its own. */
 function isOtherNode(record: SceneRecord | undefined, object: string): boolean {

@@ -1,15 +1,15 @@
 // The tabs that follow a selection's overview.
 import { useState, type ReactNode } from 'react';
-import { defineTexts } from '#actions/text.ts';
-import type { Subject } from '#scene/closeups/close-up.ts';
-import { subjectOf } from '#scene/closeups/subject-of.ts';
+import { defineTexts } from '#text/text.ts';
+import type { Subject } from '#scene/model/closeups/close-up.ts';
+import { subjectOf } from '#scene/model/closeups/subject-of.ts';
 import type {
   MachineRecord,
   ObjectRecord,
   PodRecord,
   ProcessRecord,
-} from '#scene/history/records.ts';
-import { refOf } from '#scene/view/catalog.ts';
+} from '#scene/record/records.ts';
+import { refOf } from '#scene/model/catalog.ts';
 import { Choice } from '../../design/Field.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { isControlPlanePart } from '../../pictures/map/machines/looks.ts';
@@ -20,8 +20,8 @@ import {
   recordOf,
   workloadKinds,
   type SceneState,
-} from '../../store/picture/scene-store.ts';
-import { useScene } from '../../store/use-page.ts';
+} from '../../store/mirror/scene-store.ts';
+import { useScene } from '../../store/hooks/use-page.ts';
 import { PresentOnly } from '../PresentOnly.tsx';
 import { Access } from './Access.tsx';
 import { EtcdKeys } from './EtcdKeys.tsx';
@@ -31,7 +31,7 @@ import { Connections, Contents } from './lists.tsx';
 import { NetworkSummary } from './NetworkSummary.tsx';
 import { PacketWay } from './PacketWay.tsx';
 import { StandIn } from './StandIn.tsx';
-import { Enlarge, Events, Logs, Nothing, ObjectYaml, RaftLog, TextView, Why } from './views.tsx';
+import { Enlarge, Events, Logs, Nothing, RaftLog, StoredObject, TextView, Why } from './views.tsx';
 import { uiLabels } from '../../labels/ui.ts';
 
 export const tabTitles = defineTexts('details.tab', {
@@ -87,7 +87,7 @@ const closeUp = (name: Tab['name'], subject: Subject | undefined): Tab => ({
 
 const storedTabs = (
   object: Pick<ObjectRecord, 'apiVersion' | 'kind' | 'resource' | 'namespace' | 'name'>,
-) => [tab('events', <Events {...object} />), tab('yaml', <ObjectYaml {...object} />)];
+) => [tab('events', <Events {...object} />), tab('yaml', <StoredObject {...object} />)];
 
 function podTabs(scene: SceneState, pod: PodRecord): Tabs {
   const { id, namespace, name, node, ip, isStatic } = pod;

@@ -1,14 +1,19 @@
 // Text views of an element: its YAML, events, logs, chain of causes, Raft log and proxy rules.
-import { printYaml } from '#api/yaml/print-yaml.ts';
-import { podVerdict } from '#scene/facts/verdicts.ts';
-import type { Subject } from '#scene/closeups/close-up.ts';
+import { useState } from 'react';
+import { defineText } from '#text/text.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
+import { podVerdict } from '#scene/model/facts/verdicts.ts';
+import type { Subject } from '#scene/model/closeups/close-up.ts';
+import { ShowMore, useFirstItems } from '../../design/ShowMore.tsx';
 import { clock } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
-import { useAnswer, useProcessView } from '../../store/connection/use-answer.ts';
+import { useAnswer, useProcessView } from '../../store/hooks/use-answer.ts';
 import { reasonFor } from '#scene/reason.ts';
-import { useScene, usePage } from '../../store/use-page.ts';
+import { useScene, usePage } from '../../store/hooks/use-page.ts';
 import { appsLabels } from '../../labels/apps.ts';
 import { panelsLabels } from '../../labels/panels.ts';
+import { KeyHistory } from '../etcd/KeyExplorer.tsx';
+import { useGrowingAnswer } from './use-growing-answer.ts';
 import panels from '../panels.module.css';
 import css from './inspector.module.css';
 
@@ -19,7 +24,7 @@ export function Enlarge({ subject }: { readonly subject: Subject }) {
     <button
       type="button"
       className={panels.link}
-      onClick={() => page.apps.showCloseUp(subject)}
+      onClick={() => page.view.report({ type: 'closeUpChosen', subject })}
       data-enlarge
     >
       {say(appsLabels['closeUp.enlarge']())}
@@ -40,6 +45,37 @@ interface ObjectProps {
 }
 
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
+
+const storedAt = defineText('details.storedAt', 'Key in etcd:');
+
+/** The object's YAML, below a link to its key's revisions. */
+export function StoredObject({ apiVersion, resource, namespace, name }: ObjectProps) {
+  const say = useSay();
+  const object = { apiVersion, resource, namespace, name };
+  const key = useAnswer({ query: 'key-of', ...object });
+  const [isOpen, setOpen] = useState(false);
+
+  return (
+    <>
+      {key !== undefined && (
+        <p className={`${panels.soft} ${css.storedAt}`}>
+          <span>{`${say(storedAt())} `}</span>
+          <button
+            type="button"
+            className={panels.link}
+            aria-expanded={isOpen}
+            onClick={() => setOpen(!isOpen)}
+            translate="no"
+            data-etcd-key
+          >
+            {key}
+          </button>
+        </p>
+      )}
+      {isOpen && key !== undefined ? <KeyHistory name={key} /> : <ObjectYaml {...object} />}
+    </>
+  );
+}
 
 export function ObjectYaml({ apiVersion, resource, namespace, name }: ObjectProps) {
   const say = useSay();
@@ -106,7 +142,7 @@ export function Events({ kind, namespace, name, troublesOnly = false }: EventsPr
   const answer = useAnswer({
     query: 'etcd-keys',
     prefix: `/registry/events/${namespace === '' ? 'default' : namespace}/${name}.`,
-    limit: 1000,
+    limit: Number.MAX_SAFE_INTEGER,
   });
   const events = (answer?.keys ?? [])
     .map((each) => each.value as EventObject)
@@ -114,21 +150,25 @@ export function Events({ kind, namespace, name, troublesOnly = false }: EventsPr
       const target = event.regarding ?? event.involvedObject;
       return target?.kind === kind && target.name === name && (!troublesOnly || isTrouble(event));
     });
+  const [latest, more] = useFirstItems(events.toReversed(), troublesOnly ? 3 : 60);
   if (events.length === 0) return troublesOnly ? null : <Nothing />;
   return (
-    <ul className={css.list}>
-      {events.slice(troublesOnly ? -3 : -60).map((event) => (
-        <li key={event.metadata?.name} data-type={event.type}>
-          <strong>{event.reason}</strong> {event.note ?? event.message}
-          <small>
-            {event.reportingController !== undefined && event.reportingController !== ''
-              ? event.reportingController
-              : event.source?.component}
-            {count(event) > 1 ? ` ×${count(event)}` : ''}
-          </small>
-        </li>
-      ))}
-    </ul>
+    <>
+      {more}
+      <ul className={css.list}>
+        {latest.toReversed().map((event) => (
+          <li key={event.metadata?.name} data-type={event.type}>
+            <strong>{event.reason}</strong> {event.note ?? event.message}
+            <small>
+              {event.reportingController !== undefined && event.reportingController !== ''
+                ? event.reportingController
+                : event.source?.component}
+              {count(event) > 1 ? ` ×${count(event)}` : ''}
+            </small>
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }
 
@@ -137,20 +177,27 @@ function count(event: EventObject): number {
 }
 
 export function Logs({ machine, process }: { readonly machine: string; readonly process: string }) {
-  const lines = useAnswer({
-    query: 'logs',
-    machine,
-    process,
-    tail: 200,
-  });
+  // One line more than is shown tells whether there are earlier ones.
+  const {
+    answer: lines,
+    limit,
+    grow,
+  } = useGrowingAnswer(
+    (tail) => ({ query: 'logs', machine, process, tail: tail + 1 }) as const,
+    200,
+  );
   if (lines === undefined || !Array.isArray(lines) || lines.length === 0) return <Nothing />;
   return (
-    <pre className={panels.code} tabIndex={0}>
-      {lines
-        .map((line) => (typeof line === 'string' ? line : (line.text ?? '')))
-        .map((line) => (line.endsWith('\n') ? line : `${line}\n`))
-        .join('')}
-    </pre>
+    <>
+      {lines.length > limit && <ShowMore onClick={grow} />}
+      <pre className={panels.code} tabIndex={0}>
+        {lines
+          .slice(-limit)
+          .map((line) => (typeof line === 'string' ? line : (line.text ?? '')))
+          .map((line) => (line.endsWith('\n') ? line : `${line}\n`))
+          .join('')}
+      </pre>
+    </>
   );
 }
 

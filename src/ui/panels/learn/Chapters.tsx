@@ -3,7 +3,7 @@ import { Fragment, useId, type ReactNode } from 'react';
 import { useIsWide } from '../../design/wide.ts';
 import { useSay } from '../../i18n/say.ts';
 import type { Library } from '../../store/lesson/lesson-library.ts';
-import { useLesson } from '../../store/use-page.ts';
+import { useLesson } from '../../store/hooks/use-page.ts';
 import css from './learn.module.css';
 import { texts } from './texts.ts';
 

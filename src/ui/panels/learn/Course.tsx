@@ -3,11 +3,10 @@ import { realClusterId, type Chapter } from '#lesson/lesson.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { nextLessonId, tasksOf, type Library } from '../../store/lesson/lesson-library.ts';
-import { hasBegunCourse } from '../../store/lesson/lesson-progress.ts';
-import { useLesson, usePage } from '../../store/use-page.ts';
+import { hasBegunCourse } from '../../storage/progress.ts';
+import { useLesson, usePage } from '../../store/hooks/use-page.ts';
 import { CopyButton } from '../lesson/CopyButton.tsx';
-import { continueLesson } from '../lesson/lesson-store.ts';
-import { progressLink } from '../lesson/links.ts';
+import { continueLesson } from '../lesson/lesson-player.ts';
 import { NotesLink } from '../lesson/prose/NotesLink.tsx';
 import { Banner } from './Banner.tsx';
 import { Chapters, chaptersOf, type ShelfProps } from './Chapters.tsx';
@@ -16,7 +15,8 @@ import { PracticeBanner, ReviewBanner, ReviewResult } from './Review.tsx';
 import { LessonEntry } from './ShelfEntry.tsx';
 import { texts } from './texts.ts';
 import { lessonLabels } from '../lesson/labels.ts';
-import { useCourseLanguage } from '../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../store/hooks/course-language.ts';
+import { LeftOutOfLink } from '../clusters/Backup.tsx';
 
 export function Course({ library, ...choice }: ShelfProps) {
   const language = useCourseLanguage();
@@ -120,8 +120,10 @@ function Footer({
         <CopyButton
           isQuiet
           label={say(lessonLabels['course.carry']())}
-          makeText={() => progressLink(page)}
-        />
+          makeText={async () => (await import('../lesson/progress-link.ts')).progressLink(page)}
+        >
+          <LeftOutOfLink />
+        </CopyButton>
       )}
     </footer>
   );

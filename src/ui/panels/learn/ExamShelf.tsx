@@ -1,5 +1,5 @@
-// Shows the available exams, the running exam, or the result of the last one.
-import { useEffect } from 'react';
+// Shows the available exams, the running exam, or the results of the attempts so far.
+import { useState } from 'react';
 import {
   allExams,
   countPoints,
@@ -8,41 +8,35 @@ import {
   isSolved,
   pointsOf,
   passPercent,
-  type Exam,
   type ExamPlan,
+  attemptId,
+  type ExamAttempt,
 } from '#lesson/exam.ts';
 import { Button } from '../../design/Button.tsx';
 import { randomSeed, type Library } from '../../store/lesson/lesson-library.ts';
-import { isExamRunning } from '../../store/lesson/lesson-state.ts';
-import {
-  continueExam,
-  gradeQuestion,
-  reviewQuestion,
-  startExam,
-} from '../lesson/practice/exam-store.ts';
+import { isExamRunning } from '../../store/lesson/lesson-store.ts';
+import { continueExam, reviewQuestion, startExam } from '../lesson/practice/take-exam.ts';
 import { TimeLeft } from '../lesson/practice/ExamCard.tsx';
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 import { useSay } from '../../i18n/say.ts';
 import css from './learn.module.css';
 import { Banner } from './Banner.tsx';
 import { texts } from './texts.ts';
 import { Row } from './ShelfEntry.tsx';
-import { useLesson, usePage } from '../../store/use-page.ts';
-import { practiceLabels } from './labels.ts';
-import { useCourseLanguage } from '../../store/lesson/course-language.ts';
+import { useLesson, usePage } from '../../store/hooks/use-page.ts';
+import { practiceLabels, examTitle } from './labels.ts';
+import { useCourseLanguage } from '../../store/hooks/course-language.ts';
+import { dateAndTime } from '../../i18n/format.ts';
 import task from '../lesson/task.module.css';
 
 export function ExamShelf({ library }: { readonly library: Library }) {
   const page = usePage();
   const say = useSay();
-  const { exam } = useLesson((state) => state.progress);
+  const { exam, attempts } = useLesson((state) => state.progress);
 
   if (isExamRunning(exam))
     return (
-      <Banner
-        about={<TimeLeft endsAtMs={exam.endsAtMs} />}
-        title={say(practiceLabels[`exam.${exam.size}`]({ name: exam.curriculum.toUpperCase() }))}
-      >
+      <Banner about={<TimeLeft endsAtMs={exam.endsAtMs} />} title={say(examTitle(exam))}>
         <Button
           kind="primary"
           onClick={() => page.errors.catch(continueExam(page))}
@@ -71,11 +65,13 @@ export function ExamShelf({ library }: { readonly library: Library }) {
   );
   const result = (
     <section key="result" className={css.contents}>
-      <LastResult library={library} />
+      <Results key={attempts.length} library={library} />
     </section>
   );
 
-  return <div className={css.panes}>{exam === undefined ? [exams, result] : [result, exams]}</div>;
+  return (
+    <div className={css.panes}>{attempts.length === 0 ? [exams, result] : [result, exams]}</div>
+  );
 }
 
 /** The domains of each exam, which the first result replaces. */
@@ -113,59 +109,85 @@ export function ExamEntry({
     <Row
       id={examName(plan)}
       action={say(isRunning ? texts.continue() : texts.start())}
-      title={say(practiceLabels[`exam.${plan.size}`]({ name: plan.curriculum.toUpperCase() }))}
+      title={say(examTitle(plan))}
       facts={[
         say(practiceLabels['exam.size'](examSizes[plan.size])),
         score !== undefined && `${score} %`,
       ]}
-      open={() =>
-        page.errors.catch(
-          isRunning ? continueExam(page) : startExam(page, { seed: randomSeed(), ...plan }),
-        )
-      }
+      open={() => page.errors.catch(startExam(page, { seed: randomSeed(), ...plan }))}
     />
   );
 }
 
-function LastResult({ library }: { readonly library: Library }) {
-  const page = usePage();
+/** One attempt's result, at first the latest's, and a list of the others. */
+function Results({ library }: { readonly library: Library }) {
   const say = useSay();
-  const { exam } = useLesson((state) => state.progress);
-  const waiting = exam?.questions.findIndex(({ verdict }) => verdict === undefined) ?? -1;
-  useEffect(() => {
-    if (waiting >= 0) page.errors.catch(gradeQuestion(page, waiting));
-  }, [page, waiting]);
-  if (exam === undefined) return <Weights library={library} />;
-  if (waiting < 0) return <Result exam={exam} library={library} />;
+  const attempts = useLesson((state) => state.progress.attempts).toSorted(
+    (a, b) => b.endsAtMs - a.endsAtMs,
+  );
+  const [chosen, choose] = useState<string>();
+  const shown = attempts.find((each) => attemptId(each) === chosen) ?? attempts[0];
+  if (shown === undefined) return <Weights library={library} />;
+
+  const graded = shown.questions.filter(({ verdict }) => verdict !== undefined).length;
   return (
-    <p role="status">
-      {say(practiceLabels['exam.grading']({ at: waiting + 1, all: exam.questions.length }))}
-    </p>
+    <>
+      {shown.percent === undefined ? (
+        <p role="status">
+          {say(practiceLabels['exam.grading']({ at: graded + 1, all: shown.questions.length }))}
+        </p>
+      ) : (
+        <Result exam={shown} percent={shown.percent} library={library} />
+      )}
+      {attempts.length > 1 && (
+        <>
+          <h3>{say(otherAttempts())}</h3>
+          <ul className={css.rows} data-attempts>
+            {attempts
+              .filter((each) => each !== shown)
+              .map((each) => (
+                <Row
+                  key={attemptId(each)}
+                  id={attemptId(each)}
+                  title={say(examTitle(each))}
+                  isDone={(each.percent ?? 0) >= passPercent}
+                  facts={[
+                    dateAndTime(each.endsAtMs),
+                    each.percent !== undefined && `${each.percent} %`,
+                  ]}
+                  action={say(practiceLabels['exam.review']())}
+                  open={() => choose(attemptId(each))}
+                />
+              ))}
+          </ul>
+        </>
+      )}
+    </>
   );
 }
 
+const otherAttempts = defineText('exam.otherAttempts', 'Other attempts');
 const pointsText = defineText('exam.points', { one: '1 point', other: '{{count}} points' });
 
-function Result({ exam, library }: { readonly exam: Exam; readonly library: Library }) {
+interface ResultProps {
+  readonly exam: ExamAttempt;
+  readonly percent: number;
+  readonly library: Library;
+}
+
+function Result({ exam, percent: total, library }: ResultProps) {
   const page = usePage();
   const say = useSay();
   const language = useCourseLanguage();
-  const total = countPoints(exam.questions);
   const domains = library.curricula.find(({ id }) => id === exam.curriculum)?.domains ?? [];
   return (
     <>
-      <section
-        className={task.score}
-        data-score={total.percent}
-        data-passed={total.percent >= passPercent}
-      >
-        <small>
-          {say(practiceLabels[`exam.${exam.size}`]({ name: exam.curriculum.toUpperCase() }))}
-        </small>
-        <strong>{total.percent} %</strong>
+      <section className={task.score} data-score={total} data-passed={total >= passPercent}>
+        <small>{`${say(examTitle(exam))} · ${dateAndTime(exam.endsAtMs)}`}</small>
+        <strong>{total} %</strong>
         <p>
           {say(
-            practiceLabels[total.percent >= passPercent ? 'exam.passed' : 'exam.failed']({
+            practiceLabels[total >= passPercent ? 'exam.passed' : 'exam.failed']({
               mark: passPercent,
             }),
           )}
@@ -202,7 +224,7 @@ function Result({ exam, library }: { readonly exam: Exam; readonly library: Libr
             title={library.tasks.find((each) => each.id === id)?.title[language] ?? id}
             facts={[say(pointsText({ count: pointsOf({ verdict: verdict ?? {}, given }) }))]}
             action={say(practiceLabels['exam.review']())}
-            open={() => page.errors.catch(reviewQuestion(page, at))}
+            open={() => page.errors.catch(reviewQuestion(page, exam, at))}
           />
         ))}
       </ul>

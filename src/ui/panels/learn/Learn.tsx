@@ -7,9 +7,9 @@ import { onDemand } from '../../design/on-demand.tsx';
 import { Part } from '../../design/Part.tsx';
 import { useHasThreeColumns } from '../../design/wide.ts';
 import { useSay } from '../../i18n/say.ts';
-import { shelves } from '../../store/lesson/lesson-state.ts';
-import { useLesson, usePage } from '../../store/use-page.ts';
-import { returnsToOwnCluster, returnToWorkspace } from '../lesson/lesson-store.ts';
+import { shelves } from '../../store/lesson/lesson-store.ts';
+import { useLesson, usePage } from '../../store/hooks/use-page.ts';
+import { returnsToOwnCluster, returnToWorkspace } from '../lesson/lesson-player.ts';
 import { NotesLink } from '../lesson/prose/NotesLink.tsx';
 import { Course } from './Course.tsx';
 import { CourseLoading } from './CourseLoading.tsx';
@@ -20,6 +20,8 @@ import { TaskShelf } from './TaskShelf.tsx';
 import { texts } from './texts.ts';
 import { pageLabels } from '../../labels/page.ts';
 import { lessonLabels } from '../lesson/labels.ts';
+import { StorageRisk } from '../clusters/Backup.tsx';
+import { hasBegunCourse } from '../../storage/progress.ts';
 
 const NotesPage = onDemand(
   async () => (await import('./NotesPage.tsx')).NotesPage,
@@ -147,6 +149,9 @@ function Content({ isCovered }: { readonly isCovered: boolean }) {
   const library = useLesson((state) => state.library);
   const shelf = useLesson((state) => state.shelf);
   const notes = useLesson((state) => state.notes);
+  const hasProgress = useLesson(
+    ({ progress }) => hasBegunCourse(progress) || progress.attempts.length > 0,
+  );
   // The course, its tasks and its notes stay in the same chapter.
   const [chosen, choose] = useState<string>();
 
@@ -162,6 +167,7 @@ function Content({ isCovered }: { readonly isCovered: boolean }) {
       {shelf === 'tasks' && <TaskShelf {...props} />}
       {shelf === 'onCall' && <OnCallShelf {...props} />}
       {shelf === 'exam' && <ExamShelf library={library} />}
+      {hasProgress && <StorageRisk hasButton />}
     </div>
   );
 }

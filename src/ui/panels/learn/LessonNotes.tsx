@@ -4,8 +4,8 @@ import { glossaryId, nowYou, type Lesson } from '#lesson/lesson.ts';
 import type { Notes, NoteSection } from '#lesson/notes.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { useLesson, usePage } from '../../store/use-page.ts';
-import { openDrill } from '../lesson/lesson-store.ts';
+import { useLesson, usePage } from '../../store/hooks/use-page.ts';
+import { openDrill } from '../lesson/lesson-player.ts';
 import { NotesLink } from '../lesson/prose/NotesLink.tsx';
 import { BuildsOn } from '../lesson/steps/StepContext.tsx';
 import { Highlighted } from './Highlighted.tsx';
@@ -15,7 +15,7 @@ import css from './notes.module.css';
 import { useStanding } from './ShelfEntry.tsx';
 import { texts } from './texts.ts';
 import { lessonLabels } from '../lesson/labels.ts';
-import { useCourseLanguage } from '../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../store/hooks/course-language.ts';
 
 export function LessonNotes({ lesson, notes }: { readonly lesson: Lesson; readonly notes: Notes }) {
   const say = useSay();

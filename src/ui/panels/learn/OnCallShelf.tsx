@@ -3,15 +3,15 @@ import { computeStreak, incidentOfDay } from '#lesson/on-call.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { incidentsOf } from '../../store/lesson/lesson-library.ts';
-import { today } from '../../store/lesson/lesson-state.ts';
-import { useLesson, usePage } from '../../store/use-page.ts';
+import { today } from '../../store/lesson/lesson-store.ts';
+import { useLesson, usePage } from '../../store/hooks/use-page.ts';
 import { openTodaysIncident } from '../lesson/links.ts';
 import { Banner } from './Banner.tsx';
 import { Chapters, type ShelfProps } from './Chapters.tsx';
 import { PracticeList } from './ShelfEntry.tsx';
 import { texts } from './texts.ts';
 import { lessonLabels } from '../lesson/labels.ts';
-import { useCourseLanguage } from '../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../store/hooks/course-language.ts';
 
 export function OnCallShelf({ library, ...choice }: ShelfProps) {
   const page = usePage();

@@ -5,15 +5,15 @@ import { findDueSteps, isExercise, planReview, type SingleStep } from '#lesson/r
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { incidentsOf, ownTasks, type Library } from '../../store/lesson/lesson-library.ts';
-import { today, type Drill } from '../../store/lesson/lesson-state.ts';
-import { useLesson, usePage } from '../../store/use-page.ts';
-import { continueLesson, openDrill } from '../lesson/lesson-store.ts';
+import { today, type Drill } from '../../store/lesson/lesson-store.ts';
+import { useLesson, usePage } from '../../store/hooks/use-page.ts';
+import { continueLesson, openDrill } from '../lesson/lesson-player.ts';
 import { ReviewList } from '../lesson/review/ReviewList.tsx';
 import { reviewTexts } from '../lesson/review/texts.ts';
 import { Banner } from './Banner.tsx';
 import css from './learn.module.css';
 import { texts } from './texts.ts';
-import { useCourseLanguage } from '../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../store/hooks/course-language.ts';
 
 const minutesPerExercise = 3;
 const daysAhead = [1, 2, 3, 4, 5, 6, 7];

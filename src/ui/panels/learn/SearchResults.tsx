@@ -1,15 +1,16 @@
 // The results of a search of the course: definitions first, then sentences from the notes.
-import type { KeyboardEvent } from 'react';
+import { useState, type KeyboardEvent } from 'react';
 import { nameOfTerm } from '#lesson/glossary.ts';
 import { glossaryId } from '#lesson/lesson.ts';
 import type { Passage } from '#lesson/search.ts';
 import { useSay } from '../../i18n/say.ts';
-import type { NotesPlace } from '../../store/lesson/lesson-state.ts';
+import type { NotesPlace } from '../../store/lesson/lesson-store.ts';
 import { NotesLink } from '../lesson/prose/NotesLink.tsx';
 import { Highlighted } from './Highlighted.tsx';
 import { useNotebook, type Notebook } from './notebook.ts';
 import css from './notes.module.css';
 import { texts } from './texts.ts';
+import { ShowMore } from '../../design/ShowMore.tsx';
 
 interface Result extends Passage {
   readonly key: string;
@@ -17,8 +18,8 @@ interface Result extends Passage {
   readonly place: NotesPlace;
 }
 
-export function findResults({ search, language }: Notebook, query: string): readonly Result[] {
-  const { terms, hits, highlight } = search.find(query);
+export function findResults({ search, language }: Notebook, query: string, findsAll = false) {
+  const { terms, hits, isCut, highlight } = search.find(query, findsAll);
   const results = [
     ...terms.map((term) => ({
       title: nameOfTerm(term, language),
@@ -33,10 +34,12 @@ export function findResults({ search, language }: Notebook, query: string): read
     })),
   ];
 
-  return results.map((result) => ({
+  const keyed: readonly Result[] = results.map((result) => ({
     ...result,
     key: `${result.place.id}/${result.place.section}`,
   }));
+
+  return { results: keyed, isCut };
 }
 
 export function ResultText({
@@ -74,7 +77,9 @@ export function SearchResults({
 }) {
   const say = useSay();
   const notebook = useNotebook();
-  const results = notebook === undefined ? [] : findResults(notebook, query);
+  const [widened, setWidened] = useState<string>();
+  const found = notebook && findResults(notebook, query, widened === query);
+  const results = found?.results ?? [];
 
   return (
     <section
@@ -95,6 +100,7 @@ export function SearchResults({
           </li>
         ))}
       </ul>
+      {found?.isCut === true && <ShowMore onClick={() => setWidened(query)} />}
     </section>
   );
 }

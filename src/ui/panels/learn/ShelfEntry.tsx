@@ -3,16 +3,16 @@ import type { ReactNode } from 'react';
 import { termsTaught } from '#lesson/glossary.ts';
 import type { Lesson } from '#lesson/lesson.ts';
 import { useSay } from '../../i18n/say.ts';
-import { isBegun } from '../../store/lesson/lesson-library.ts';
-import { today } from '../../store/lesson/lesson-state.ts';
-import { useLesson, usePage } from '../../store/use-page.ts';
-import { continueLesson, openNotes, startLesson, startTask } from '../lesson/lesson-store.ts';
+import { today } from '../../store/lesson/lesson-store.ts';
+import { useLesson, usePage } from '../../store/hooks/use-page.ts';
+import { openNotes, startTask, playLesson } from '../lesson/lesson-player.ts';
 import { NotesLink } from '../lesson/prose/NotesLink.tsx';
 import css from './learn.module.css';
 import { texts } from './texts.ts';
 import { practiceLabels } from './labels.ts';
 import { lessonLabels } from '../lesson/labels.ts';
-import { useCourseLanguage } from '../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../store/hooks/course-language.ts';
+import { isBegun } from '#lesson/attempt.ts';
 
 interface RowProps {
   readonly id: string;
@@ -82,7 +82,7 @@ export function useStanding(id: string) {
     isDone,
     isAlone: alone.includes(id),
     verb: hasBegun ? 'continue' : fromStart,
-    play: () => page.errors.catch(hasBegun ? continueLesson(page, id) : startLesson(page, id)),
+    play: () => page.errors.catch(playLesson(page, id)),
   } as const;
 }
 

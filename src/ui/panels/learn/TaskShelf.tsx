@@ -1,17 +1,16 @@
 // The tasks that a teacher has assigned, followed by all tasks by chapter.
-import { allExams, examName } from '#lesson/exam.ts';
+import { allExams, examName, scoreKey } from '#lesson/exam.ts';
 import { useSay } from '../../i18n/say.ts';
 import { tasksOf, type Library } from '../../store/lesson/lesson-library.ts';
-import { scoreKey } from '../../store/lesson/lesson-progress.ts';
-import { isHiddenByTeacher } from '../../store/start/address.ts';
-import { useLesson } from '../../store/use-page.ts';
+import { isHiddenByTeacher } from '../../store/address/address.ts';
+import { useLesson } from '../../store/hooks/use-page.ts';
 import { Chapters, chaptersOf, type ChapterView, type ShelfProps } from './Chapters.tsx';
 import { ExamEntry } from './ExamShelf.tsx';
 import css from './learn.module.css';
 import { PracticeBanner } from './Review.tsx';
 import { PracticeEntry, PracticeList } from './ShelfEntry.tsx';
 import { practiceLabels } from './labels.ts';
-import { useCourseLanguage } from '../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../store/hooks/course-language.ts';
 
 export function TaskShelf({ library, ...choice }: ShelfProps) {
   const say = useSay();
@@ -60,10 +59,10 @@ function Assignment({ library }: { readonly library: Library }) {
     <ul className={css.rows} data-assigned>
       {assigned.map(({ id, seed }) => {
         const exam = allExams(library.curricula).find((each) => examName(each) === id);
-        if (exam === undefined) return <PracticeEntry key={id} id={id} seed={seed} />;
+        if (exam === undefined) return <PracticeEntry key={`${id}:${seed}`} id={id} seed={seed} />;
 
         const plan = { ...exam, seed };
-        return <ExamEntry key={id} plan={plan} score={scores[scoreKey(plan)]} />;
+        return <ExamEntry key={`${id}:${seed}`} plan={plan} score={scores[scoreKey(plan)]} />;
       })}
     </ul>
   );

@@ -1,5 +1,6 @@
 // The labels of tasks and exams.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { ExamPlan } from '#lesson/exam.ts';
 
 export const practiceLabels = defineTexts('practice:', {
   about:
@@ -72,3 +73,6 @@ export const practiceLabels = defineTexts('practice:', {
   'exam.review': 'Review',
   'exam.back': 'Back to results',
 });
+
+export const examTitle = ({ curriculum, size }: Omit<ExamPlan, 'seed'>): Sentence =>
+  practiceLabels[`exam.${size}`]({ name: curriculum.toUpperCase() });

@@ -5,10 +5,10 @@ import { notesOf, notesOfPage, type Notes, type Outputs } from '#lesson/notes.ts
 import { CourseSearch } from '#lesson/search.ts';
 import { lessonIds, proseOf } from '../../store/lesson/lesson-library.ts';
 import type { Page } from '../../store/page.ts';
-import { isHiddenByTeacher } from '../../store/start/address.ts';
-import { usePage } from '../../store/use-page.ts';
+import { isHiddenByTeacher } from '../../store/address/address.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { plainText } from '../lesson/prose/Prose.tsx';
-import { useCourseLanguage } from '../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../store/hooks/course-language.ts';
 
 export interface Notebook {
   readonly language: 'en' | 'ko';

@@ -1,5 +1,5 @@
 // The texts of Learn.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const texts = defineTexts('learn', {
   search: 'Search lessons, commands and terms',

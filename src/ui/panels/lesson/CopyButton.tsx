@@ -1,8 +1,8 @@
 // A button that copies text and then displays it, for browsers that deny clipboard access.
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useSay } from '../../i18n/say.ts';
 import { Button } from '../../design/Button.tsx';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { lessonLabels } from './labels.ts';
 import css from './shelf.module.css';
 
@@ -12,9 +12,11 @@ interface Props {
   readonly makeText: () => string | Promise<string | undefined>;
   /** Styles it to match plain text buttons. */
   readonly isQuiet?: boolean;
+  /** Shown below the copied text. */
+  readonly children?: ReactNode;
 }
 
-export function CopyButton({ label, makeText, isQuiet = false }: Props) {
+export function CopyButton({ label, makeText, isQuiet = false, children }: Props) {
   const page = usePage();
   const say = useSay();
   const [made, setMade] = useState<{
@@ -49,6 +51,7 @@ export function CopyButton({ label, makeText, isQuiet = false }: Props) {
             onFocus={(event) => event.currentTarget.select()}
           />
           <small role="status">{say(lessonLabels[made.state]())}</small>
+          {children}
         </>
       )}
     </div>

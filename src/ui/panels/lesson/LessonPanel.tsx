@@ -6,15 +6,15 @@ import { ExamCard } from './practice/ExamCard.tsx';
 import css from './lesson.module.css';
 import { proseOf } from '../../store/lesson/lesson-library.ts';
 import { useIsWide } from '../../design/wide.ts';
-import { columnTabs, frontOf } from '../../store/frame/tabs.ts';
+import { columnTabs, frontOf } from '../../store/workspace/tabs.ts';
 import { WriteCard } from './authoring/WriteCard.tsx';
 import { StepCard } from './steps/StepCard.tsx';
 import { TaskCard } from './practice/TaskCard.tsx';
 import { TaskEnd } from './practice/TaskEnd.tsx';
 import type { TaskProps } from './practice/TaskParts.tsx';
 import { useRoomForTerminal } from './steps/use-room.ts';
-import { useLesson, usePage, useView } from '../../store/use-page.ts';
-import { useCourseLanguage } from '../../store/lesson/course-language.ts';
+import { useLesson, usePage, useView } from '../../store/hooks/use-page.ts';
+import { useCourseLanguage } from '../../store/hooks/course-language.ts';
 
 export function LessonPanel() {
   const page = usePage();

@@ -1,5 +1,5 @@
 // The labels of lessons and incidents.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const lessonLabels = defineTexts('lesson:', {
   minutes: '{{count}} min',

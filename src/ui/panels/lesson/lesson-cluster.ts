@@ -3,9 +3,9 @@ import type { LessonView } from '#lesson/lesson-checker.ts';
 import type { TimedRun } from '#lesson/actions.ts';
 import type { Attempt } from '#lesson/attempt.ts';
 import type { Lesson } from '#lesson/lesson.ts';
-import { playRun, startRun } from '../../store/start/boot.ts';
-import { findUnsavedIn } from '../../store/files/drafts.ts';
-import type { TerminalEntry } from '../../store/terminal/terminal-screen.ts';
+import { playRun, startRun } from '../../clusters/boot.ts';
+import { findUnsavedIn } from '../../store/files/draft-store.ts';
+import type { TerminalEntry } from '../../store/mirror/terminal-screen.ts';
 import type { Page } from '../../store/page.ts';
 
 /** The checker's view of the page. Each field is read on demand. */
@@ -65,17 +65,19 @@ export function startCluster(
   lesson: Lesson,
   timed: TimedRun,
   isStarted: boolean,
+  link: string | undefined,
 ): void {
   const { isForeign, drill, attempt } = page.lesson.state;
   const options = { untilMs: timed.atMs, landmark: timed.landmark };
-  // A shared lesson or a single step has no saved place, so it gets an ordinary cluster.
-  if (isForeign || drill !== undefined) return startRun(page, timed.run, options, 'practice');
+  // A draft or a single step has no saved place, so it gets an ordinary cluster.
+  if ((isForeign && link === undefined) || drill !== undefined)
+    return startRun(page, timed.run, options, 'practice');
   if (!isStarted || page.saver.state.purpose !== 'lesson') {
-    const saved = { lesson: lesson.id, address: addressOf(lesson, attempt) };
+    const saved = { lesson: lesson.id, address: link ?? addressOf(lesson, attempt) };
     return startRun(page, timed.run, { ...options, attempt: saved }, 'lesson');
   }
 
-  page.apps.showPicture(page.apps.pinnedPicture ?? 'machines');
+  page.view.report({ type: 'pictureChosen', picture: page.view.pinnedPicture ?? 'machines' });
   page.saver.retry(timed);
   playRun(page, timed.run, options);
 }

@@ -1,7 +1,7 @@
 // Connects the state machine in `lesson/machine.ts` to the page's session, stores and saved
 // progress.
 import { isHidden } from '#lesson/actions.ts';
-import { runOf, type Attempt, type SavedStep } from '#lesson/attempt.ts';
+import { runOf, type Attempt, type SavedStep, isBegun, inputsOf } from '#lesson/attempt.ts';
 import type { LessonPosition } from '#lesson/lesson-checker.ts';
 import type { Action, Lesson, LessonStep } from '#lesson/lesson.ts';
 import { LessonMachine, type Dependencies } from '#lesson/machine.ts';
@@ -9,15 +9,22 @@ import { verifiedSeeds } from '#lesson/on-call.ts';
 import { reviewKey, reviewableSteps, withoutPredictions } from '#lesson/review.ts';
 import { newRun, openingMs } from '#session/run/opening.ts';
 import { pathOf } from '../../store/files/files-store.ts';
-import { database } from '../../store/saved/database.ts';
-import type { SavedAttempt } from '../../store/saved/saved-cluster.ts';
+import type { SavedAttempt } from '../../storage/saved-cluster.ts';
 import { findLesson, nextLessonId, randomSeed } from '../../store/lesson/lesson-library.ts';
-import type { Drill, NotesPlace } from '../../store/lesson/lesson-state.ts';
-import { leaveStory } from '../../store/activity/story-navigation.ts';
+import {
+  savedPlace,
+  type Drill,
+  type LessonState,
+  type NotesPlace,
+  variantOf,
+} from '../../store/lesson/lesson-store.ts';
+import { leaveStory } from '../../store/commands/story-navigation.ts';
 import { addressOf, lastEntryId, lessonView, startCluster } from './lesson-cluster.ts';
 import { prefersReducedMotion } from '../../design/media.ts';
 import type { Page } from '../../store/page.ts';
-import { goBack } from '../../store/saved/open-cluster.ts';
+import { goBack } from '../../clusters/open-cluster.ts';
+import { takeOldDrafts } from '../../storage/migrations.ts';
+import { PlaceKeeper } from './place-keeper.ts';
 
 /** The open lesson's state machine, created when the page opens its first lesson. */
 class OpenLesson {
@@ -28,7 +35,7 @@ class OpenLesson {
   isAbandoned = false;
 
   constructor(page: Page) {
-    followPage(page);
+    leaveForDisasters(page);
   }
 
   stop(): void {
@@ -52,13 +59,14 @@ export async function startLesson(page: Page, id: string, step = 0): Promise<voi
   const round = lesson.setup.actions.some((action) => action.do === 'one-of')
     ? (page.lesson.state.progress.rounds[id] ?? 0)
     : 0;
-  openLesson(
-    page,
-    lesson,
-    { seed: seeds[round % seeds.length] as number },
-    { step: Math.min(step, lesson.steps.length - 1), answers: {} },
-  );
+  const firstStep = Math.min(step, lesson.steps.length - 1);
+  const attempt = { seed: seeds[round % seeds.length] as number, firstStep };
+  openLesson(page, lesson, attempt, { step: firstStep, answers: {} });
 }
+
+/** Continues a lesson or a task if the learner has begun it, and otherwise starts it. */
+export const playLesson = (page: Page, id: string): Promise<void> =>
+  isBegun(page.lesson.state.progress.left[id]) ? continueLesson(page, id) : startLesson(page, id);
 
 /** Opens the first lesson that the learner still has to do, or the catalog if there is none. */
 export async function startFirstLesson(page: Page): Promise<void> {
@@ -73,13 +81,16 @@ export async function startTask(page: Page, id: string, seed: number): Promise<v
   if (task === undefined) return;
 
   const left = page.lesson.state.progress.left[id];
-  const saved = left?.attempt.seed === seed ? left : await findSavedStep(addressOf(task, { seed }));
-  await resumeLesson(page, task, { seed }, saved);
+  const saved =
+    left?.attempt.seed === seed ? left : await findSavedStep(page, addressOf(task, { seed }));
+  // Playing another variant in between doesn't make the learner forget this one's hints.
+  const wasHelped = page.lesson.state.progress.helped.includes(variantOf(id, { seed }));
+  await resumeLesson(page, task, wasHelped ? { seed, wasHelped } : { seed }, saved);
 }
 
 /** The position in the newest unfinished attempt with this URL. */
-async function findSavedStep(address: string): Promise<SavedStep | undefined> {
-  const records = await database.list().catch(() => []);
+async function findSavedStep(page: Page, address: string): Promise<SavedStep | undefined> {
+  const records = await page.saver.list().catch(() => []);
   const found = records.find(({ cluster }) => cluster?.attempt?.address === address);
   const step = found?.cluster?.attempt?.step;
   return step && { ...step, record: found?.id };
@@ -89,9 +100,11 @@ async function findSavedStep(address: string): Promise<SavedStep | undefined> {
 export async function continueAttempt(
   page: Page,
   record: string,
-  { lesson: id, step }: SavedAttempt,
+  { lesson: id, step, address }: SavedAttempt,
 ): Promise<boolean> {
   if (step === undefined || step.attempt.question !== undefined) return false;
+  // A lesson from a link may have the id of one of ours.
+  if (address.startsWith('#lesson-files=')) return false;
 
   const lesson = await findLesson(await page.lesson.loadLibrary(), id, step.attempt.seed ?? 1);
   if (lesson !== undefined) await resumeLesson(page, lesson, step.attempt, { ...step, record });
@@ -111,6 +124,11 @@ export function openLesson(
 export function openForeignLesson(page: Page, lesson: Lesson, step = 0): void {
   const place = { step: Math.min(step, lesson.steps.length - 1), answers: {} };
   enter(page, lesson, {}, { isForeign: true }).open(place);
+}
+
+/** Opens the lesson in a `#lesson-files=` link, where the learner left off. */
+export async function openLinkedLesson(page: Page, lesson: Lesson, link: string): Promise<void> {
+  await resumeLesson(page, lesson, {}, await findSavedStep(page, link), { isForeign: true, link });
 }
 
 /** Opens the drill's current step. After the last one, it returns to where the drill began. */
@@ -173,8 +191,9 @@ export async function resumeLesson(
   lesson: Lesson,
   attempt: Attempt,
   saved: SavedStep | undefined,
+  options: EntryOptions = {},
 ): Promise<void> {
-  if (saved === undefined) return openLesson(page, lesson, attempt);
+  if (saved === undefined) return enter(page, lesson, attempt, options).open();
 
   const { readWholeRun } = await import('#session/links/link.ts');
   const { place, stepId } = saved;
@@ -184,14 +203,12 @@ export async function resumeLesson(
   const opened =
     saved.record === undefined ? 'missing' : await page.saver.open(saved.record, 'lesson');
   if (opened === 'overtaken') return;
-  enter(page, lesson, saved.attempt, { hasRecord: typeof opened !== 'string' }).resume(
+  enter(page, lesson, saved.attempt, { ...options, hasRecord: typeof opened !== 'string' }).resume(
     isWhole ? saved : { place, stepId, attempt: saved.attempt },
   );
 
-  const oldDrafts = page.lesson.state.progress.drafts[lesson.id];
-  if (oldDrafts === undefined) return;
-  page.drafts.replace(oldDrafts);
-  page.lesson.forgetDrafts(lesson.id);
+  const oldDrafts = takeOldDrafts(page.storage, lesson.id);
+  if (oldDrafts !== undefined) page.drafts.replace(oldDrafts);
 }
 
 /** Resumes the lesson that was open before a reload. Returns false if there was none. */
@@ -223,8 +240,7 @@ export function leaveLesson(page: Page, clusterStays = true): void {
   if (clusterStays) page.saver.endLesson();
   page.story.setTellsAtOnce(true);
   if (page.story.state.openStory !== undefined) leaveStory(page);
-  page.view.setCard('lessons');
-  page.view.resetTabs();
+  page.view.report({ type: 'lessonLeft' });
   if (page.lesson.state.progress.current !== '') page.lesson.setProgress({ current: '' });
 }
 
@@ -235,12 +251,12 @@ export function leaveLesson(page: Page, clusterStays = true): void {
 export function returnToWorkspace(page: Page): void {
   const open = page.part(OpenLesson);
   if (page.lesson.state.phase !== 'list') leaveLesson(page);
-  page.view.setCard('play');
+  page.view.report({ type: 'learnClosed' });
 
   const { purpose, returnTo } = page.saver.state;
   if (open.isAbandoned && purpose !== 'own' && returnTo !== undefined) {
     page.files.closeSaved();
-    page.apps.showPicture('machines');
+    page.view.report({ type: 'pictureChosen', picture: 'machines' });
     goBack(page);
   }
 
@@ -265,6 +281,8 @@ interface EntryOptions {
   /** The attempt's saved cluster is already open. */
   readonly hasRecord?: boolean;
   readonly drill?: Drill;
+  /** The fragment that a foreign lesson came from. Its record is found by that. */
+  readonly link?: string;
 }
 
 function enter(
@@ -282,14 +300,17 @@ function enter(
   if (page.story.state.openStory !== undefined) leaveStory(page);
   page.lesson.showLesson(lesson, options.isForeign === true, options.drill);
 
-  const machine = new LessonMachine(lesson, attempt, dependenciesFor(page, lesson, options));
+  const keeper = new PlaceKeeper(page.lesson, lesson.id);
+  const machine = new LessonMachine(
+    lesson,
+    attempt,
+    dependenciesFor(page, lesson, keeper, options),
+  );
   open.machine = machine;
-  open.stops = follow(page, machine);
+  open.stops = follow(page, machine, keeper);
   // The previous lesson's files would appear to belong to this one.
   page.files.closeSaved();
-  page.view.resetTabs();
-  page.view.showTab('terminal');
-  page.view.showTab('card');
+  page.view.report({ type: 'lessonStarted' });
 
   const empty = Object.keys(lesson.files).find((name) => lesson.files[name] === '');
   const main = 'web.yaml' in lesson.files ? 'web.yaml' : lesson.setup.apply[0];
@@ -302,7 +323,8 @@ function enter(
 function dependenciesFor(
   page: Page,
   lesson: Lesson,
-  { isForeign = false, hasRecord = false, drill }: EntryOptions,
+  keeper: PlaceKeeper,
+  { isForeign = false, hasRecord = false, drill, link }: EntryOptions,
 ): Dependencies {
   let isStarted = hasRecord;
   let isReviewed = false;
@@ -312,12 +334,13 @@ function dependenciesFor(
     view: lessonView(page),
     emptyRun: (preset, seed) => ({ run: newRun(preset, seed), atMs: openingMs(preset) }),
     start(timed) {
-      startCluster(page, lesson, timed, isStarted);
+      startCluster(page, lesson, timed, isStarted, link);
       isStarted = true;
       if (lesson.task !== undefined)
-        page.apps.showPicture(
-          lesson.steps[0]?.staging.picture === 'machines' ? 'machines' : 'apps',
-        );
+        page.view.report({
+          type: 'pictureChosen',
+          picture: lesson.steps[0]?.staging.picture === 'machines' ? 'machines' : 'apps',
+        });
     },
     control: (control) => page.session.control(control),
     command(command, then) {
@@ -358,10 +381,11 @@ function dependenciesFor(
       page.lesson.saveReview(reviewKey(single), isPassed);
     },
     onSave(saved) {
+      if (link !== undefined) page.saver.saveStep(saved);
       if (isForeign || drill !== undefined) return;
       if (page.saver.state.purpose === 'lesson') record = page.saver.sourceRecord;
       page.saver.saveStep(saved);
-      page.lesson.savePlace(lesson.id, { ...saved, record });
+      keeper.save({ ...saved, record });
     },
     onFinish(attempt) {
       page.lesson.showStepStart(lastEntryId(page), []);
@@ -371,22 +395,32 @@ function dependenciesFor(
   };
 }
 
-function follow(page: Page, machine: LessonMachine): readonly (() => void)[] {
+function follow(page: Page, machine: LessonMachine, keeper: PlaceKeeper): readonly (() => void)[] {
   // A restart replaces the run, the records and the terminals one at a time.
   let wholeRun = page.run.state.run;
   const look = () => page.run.state.run === wholeRun && machine.update();
+  // The place names the record of the tab in which the learner has typed last.
+  const pointAtRecord = (): void => {
+    const { recordId, purpose } = page.saver.state;
+    const { isForeign, drill } = page.lesson.state;
+    if (recordId !== undefined && purpose === 'lesson' && !isForeign && drill === undefined)
+      page.lesson.saveRecord(machine.lesson.id, machine.state.attempt, recordId);
+  };
+
   const hintTimer = setInterval(() => {
     machine.showDueHints();
     machine.prepareTutor();
+
+    // What is on screen has to be what is saved, and in an exam graded.
+    const elsewhere = document.hidden ? undefined : keeper.takeOver();
+    if (elsewhere !== undefined) machine.resume(elsewhere);
   }, 1000);
 
   return [
     () => clearInterval(hintTimer),
     // Typing in a file also creates the attempt's record, and the saved position must point to it.
-    page.saver.subscribe(({ recordId, purpose }, before) => {
-      if (recordId !== undefined && recordId !== before.recordId && purpose === 'lesson')
-        page.lesson.saveRecord(machine.lesson.id, machine.state.attempt.question, recordId);
-    }),
+    page.saver.subscribe((now, before) => now.recordId !== before.recordId && pointAtRecord()),
+    page.drafts.subscribe(pointAtRecord),
     // The machine sets the speed while it checks goals, so a speed change must not trigger another
     // check.
     page.run.subscribe((now, before) => now.speed === before.speed && look()),
@@ -420,28 +454,12 @@ function openFile(page: Page, lesson: Lesson, name: string): void {
   if (text !== undefined && !isHidden(name)) page.files.open(pathOf(name), text);
 }
 
-/** Subscribes to the page state that lessons need, for the lifetime of the page. */
-function followPage(page: Page): void {
-  page.lesson.subscribe(({ phase }, before) => {
-    if (phase !== 'finished' || before.phase === 'finished') return;
-    page.session.release('lesson');
-    page.view.enlarge(undefined);
-    page.saver.saveStep(undefined);
-    page.saver.endLesson();
-  });
-
-  // If a disaster starts after the lesson has ended, leave the lesson to free the card for its
-  // story.
+/** If a disaster starts after the lesson has ended, its story needs the card's place. */
+function leaveForDisasters(page: Page): void {
   page.story.subscribe(({ isComing }, before) => {
     if (!isComing || before.isComing || page.lesson.state.phase !== 'finished') return;
     leaveLesson(page);
-    page.view.setCard('play');
-  });
-
-  // An offer to open a story would compete with the lesson's own buttons.
-  page.story.subscribe(({ offered }) => {
-    if (offered !== undefined && page.lesson.state.phase !== 'list')
-      page.story.offerStory(undefined);
+    page.view.report({ type: 'learnClosed' });
   });
 }
 
@@ -453,12 +471,42 @@ export const answer = (page: Page, values: readonly string[]): void =>
   machineOf(page)?.answer(values);
 export const check = (page: Page): void => machineOf(page)?.check();
 export const perform = (page: Page, action: Action): void => machineOf(page)?.perform(action);
-export const restartStep = (page: Page): void => machineOf(page)?.restartStep();
 export const showHint = (page: Page): void => machineOf(page)?.showHint();
 export const showMe = (page: Page): void => machineOf(page)?.showMe();
 export const skipWait = (page: Page): void => machineOf(page)?.skipWait();
 export const undoMistake = (page: Page): void => machineOf(page)?.undoMistake();
 export const turnPictureOn = (page: Page): void => machineOf(page)?.showPicture();
+
+/** The work that was set aside, and that the open lesson, variant or question can go back to. */
+export function earlierWorkOf({ lesson, isForeign, drill, attempt, progress }: LessonState) {
+  if (lesson === undefined || isForeign || drill !== undefined) return [];
+
+  return (progress.earlierWork[lesson.id] ?? []).filter(
+    (each) =>
+      each.attempt.question === attempt.question &&
+      (lesson.task === undefined || each.attempt.seed === attempt.seed),
+  );
+}
+
+/** Returns to the start of the step. `restoreWork` brings the work back. */
+export function restartStep(page: Page): void {
+  const { lesson, isForeign, drill, attempt, progress } = page.lesson.state;
+  const isSaved = lesson !== undefined && !isForeign && drill === undefined;
+  const saved = isSaved ? savedPlace(progress, lesson.id, attempt.question) : undefined;
+  if (isSaved && saved !== undefined && inputsOf(saved).length > 0)
+    page.lesson.setAside(lesson.id, saved);
+  machineOf(page)?.restartStep();
+}
+
+/** Goes back to one of `earlierWorkOf`. What the learner has done since is set aside in turn. */
+export async function restoreWork(page: Page, saved: SavedStep): Promise<void> {
+  const { lesson } = page.lesson.state;
+  if (lesson === undefined) return;
+
+  await resumeLesson(page, lesson, saved.attempt, saved);
+  await page.lesson.waitFor(({ phase }) => phase !== 'preparing');
+  if (page.lesson.state.phase === 'running') page.lesson.takeBack(lesson.id, saved);
+}
 
 export function nextStep(page: Page): void {
   const { drill } = page.lesson.state;

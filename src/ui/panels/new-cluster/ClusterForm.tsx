@@ -1,13 +1,12 @@
 // The form that starts a cluster: its preset, its size and the software on its nodes.
-import { useState } from 'react';
 import { Cloud } from 'lucide-react';
 import { proxyModes, runtimeNames } from '#actions/run.ts';
 import { maxPageNodes } from '#session/run/opening.ts';
 import { useSay } from '../../i18n/say.ts';
 import { Button } from '../../design/Button.tsx';
 import { Choice, Fields } from '../../design/Field.tsx';
-import { switchCluster } from '../../store/start/switch-cluster.ts';
-import { usePage } from '../../store/use-page.ts';
+import { switchCluster } from '../../clusters/switch-cluster.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import {
   choicesOf,
   clusterKinds,
@@ -16,12 +15,14 @@ import {
   kindOf,
   runOf,
   usualWorkers,
+  choicesSchema,
 } from './cluster-choices.ts';
 import { useLanguage } from '../../i18n/set-up.ts';
 import { uiLabels } from '../../labels/ui.ts';
 import { providersLabels } from './labels.ts';
-import { defineTexts } from '#actions/text.ts';
-import { rememberEmptyStart } from '../../store/start/first-visit.ts';
+import { defineTexts } from '#text/text.ts';
+import { rememberEmptyStart } from '../../clusters/first-visit.ts';
+import { useFormState } from '../../store/hooks/use-stored.ts';
 import css from './new-cluster.module.css';
 
 const texts = defineTexts('clusterKind', {
@@ -55,7 +56,10 @@ export function ClusterForm({ onCompare }: { readonly onCompare: () => void }) {
   const page = usePage();
   const say = useSay();
   const language = useLanguage();
-  const [choices, setChoices] = useState(() => choicesOf(page.run.state.run));
+  const [choices = choicesOf(page.run.state.run), setChoices] = useFormState(
+    'new cluster',
+    choicesSchema,
+  );
   const kind = kindOf(choices.preset);
   // A link can have any number of workers.
   const sizes = [...new Set([...usualSizes, choices.workers])].toSorted((a, b) => a - b);
@@ -69,6 +73,7 @@ export function ClusterForm({ onCompare }: { readonly onCompare: () => void }) {
   const start = () => {
     page.view.closeDialog();
     if (choices.preset === 'default') rememberEmptyStart(page);
+    setChoices(undefined);
     switchCluster(page, runOf(choices));
   };
 

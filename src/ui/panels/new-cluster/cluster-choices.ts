@@ -1,4 +1,5 @@
 // The settings that a user can choose for a new cluster, and the run that they describe.
+import * as v from 'valibot';
 import { cloudPresets, proxyModes, runtimeNames, type PresetName, type Run } from '#actions/run.ts';
 import { newRun } from '#session/run/opening.ts';
 
@@ -16,6 +17,13 @@ export const clusterKinds = [
   { name: 'cloud', presets: ['eks', 'aks', 'gke'] },
   { name: 'bare', presets: ['bare'] },
 ] as const;
+
+export const choicesSchema: v.GenericSchema<ClusterChoices> = v.object({
+  preset: v.picklist(clusterKinds.flatMap(({ presets }) => presets)),
+  workers: v.number(),
+  proxyMode: v.picklist(proxyModes),
+  runtime: v.picklist(runtimeNames),
+});
 
 export const kindOf = (preset: PresetName) =>
   clusterKinds.find(({ presets }) => presets.some((each) => each === preset)) ?? clusterKinds[0];

@@ -1,5 +1,5 @@
 // How the cloud providers differ.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const providersLabels = defineTexts('providers:', {
   close: 'Close',

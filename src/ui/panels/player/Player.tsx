@@ -1,7 +1,7 @@
 // The player: Back, Play, Next, the scrubber, one jump button, speed, Undo and Redo. Its controls
 // never move, and one that doesn't apply is disabled.
 import { Pause, Play, Redo2, SkipBack, SkipForward, Undo2 } from 'lucide-react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { isAtStep, isInStory } from '#session/playback/playhead.ts';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
@@ -15,10 +15,11 @@ import {
   speedItems,
   togglePlay,
   undo,
-} from '../../store/player/controls.ts';
-import { savedTexts } from '../../store/saved/texts.ts';
-import { stepBack, stepForward } from '../../store/activity/story-navigation.ts';
-import { useActivity, usePage, useRun, useSaved, useStory } from '../../store/use-page.ts';
+} from '../../store/commands/player-controls.ts';
+import { canRedo } from '../../store/saver/cluster-saver.ts';
+import { savedTexts } from '../../store/saver/texts.ts';
+import { stepBack, stepForward } from '../../store/commands/story-navigation.ts';
+import { useActivity, usePage, useRun, useSaved, useStory } from '../../store/hooks/use-page.ts';
 import { minSkipMs, skipWait } from '../../store/commands/skip-wait.ts';
 import { useNextWait } from '../story/next-wait.ts';
 import { useAutoAdvance } from '../story/use-auto-advance.ts';
@@ -41,8 +42,9 @@ export function Player({ isCompact = false }: { readonly isCompact?: boolean }) 
   const say = useSay();
   const kind = useRun(({ playhead }) => playhead.kind);
   const speed = speedText(useRun((run) => run.speed));
-  const mayUndo = useRun(canUndo);
-  const mayRedo = useSaved((saved) => saved.future !== undefined);
+  const hasFork = useSaved(({ lineage }) => lineage.forks.length > 0);
+  const mayUndo = useRun(canUndo) || hasFork;
+  const mayRedo = useSaved(canRedo);
   useAutoAdvance();
 
   return (

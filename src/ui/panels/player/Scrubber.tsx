@@ -3,9 +3,9 @@
 import { useSay } from '../../i18n/say.ts';
 import { clock } from '../../i18n/format.ts';
 import type { Axis } from './axis.ts';
-import { useRun, usePage } from '../../store/use-page.ts';
+import { useRun, usePage } from '../../store/hooks/use-page.ts';
 import css from './track.module.css';
-import { goLive } from '../../store/player/controls.ts';
+import { goLive } from '../../store/commands/player-controls.ts';
 import { uiLabels } from '../../labels/ui.ts';
 
 /**

@@ -1,7 +1,7 @@
 // The scrubber's line, with a mark for each of the user's inputs, and red where requests failed.
 import { memo, useMemo } from 'react';
 import { openingMs } from '#session/run/opening.ts';
-import { useActivity, useRun } from '../../store/use-page.ts';
+import { useActivity, useRun } from '../../store/hooks/use-page.ts';
 import { axisFor, type Axis } from './axis.ts';
 import { Scrubber } from './Scrubber.tsx';
 import css from './track.module.css';

@@ -1,5 +1,5 @@
 // Converts between times and positions on the scrubber. The present is at its right end.
-import { sumOf, type Interval } from '#scene/history/request-counts.ts';
+import { sumOf, type Interval } from '#scene/record/request-counts.ts';
 
 export interface Axis {
   readonly startMs: number;

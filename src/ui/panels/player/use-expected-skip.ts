@@ -1,10 +1,10 @@
 // Tells the session where the user will probably skip to, so that it can get there first.
 import { useEffect } from 'react';
-import type { WaitRecord } from '#scene/history/records.ts';
+import type { WaitRecord } from '#scene/record/records.ts';
 import { leadMs } from '../../store/commands/skip-wait.ts';
-import type { SceneState } from '../../store/picture/scene-store.ts';
-import { isSystem } from '../../store/picture/system-pods.ts';
-import { usePage, useScene } from '../../store/use-page.ts';
+import type { SceneState } from '../../store/mirror/scene-store.ts';
+import { isSystem } from '../../store/mirror/system-pods.ts';
+import { usePage, useScene } from '../../store/hooks/use-page.ts';
 
 /** A pod's default. It's only a guess, which the pod's own countdown corrects. */
 const tolerationMs = 300_000;

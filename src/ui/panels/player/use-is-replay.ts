@@ -1,5 +1,5 @@
 // Whether slow motion shows a noticeably earlier moment than the terminal does.
-import { useRun, useStory } from '../../store/use-page.ts';
+import { useRun, useStory } from '../../store/hooks/use-page.ts';
 
 /** The map also waits for up to a second whenever a step may be coming. That's no replay. */
 const minBehindMs = 1100;

@@ -3,7 +3,7 @@ import { useId, useRef, useState } from 'react';
 import { Check, Copy } from 'lucide-react';
 import { useSay } from '../../i18n/say.ts';
 import { Button } from '../../design/Button.tsx';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { panelsLabels } from '../../labels/panels.ts';
 import css from './share.module.css';
 

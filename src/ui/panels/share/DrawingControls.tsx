@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import { ChevronDown } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
-import { defineTexts } from '#actions/text.ts';
-import { layerNames } from '#scene/map/focus.ts';
-import * as layers from '#scene/map/layers.ts';
+import { defineTexts } from '#text/text.ts';
+import { layerNames } from '#scene/draw/map/focus.ts';
+import * as layers from '#scene/draw/map/layers.ts';
 import type { Attributes } from '#scripted/edit-script.ts';
 import { limits, type Footage } from '#scripted/script.ts';
 import { say } from '../../i18n/say.ts';

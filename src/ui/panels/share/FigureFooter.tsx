@@ -1,8 +1,9 @@
 // Copies or saves a figure in the chosen form.
 import { useMemo, useState, type ReactNode } from 'react';
 import { textsIn } from '#actions/credentials.ts';
-import { defineTexts } from '#actions/text.ts';
-import { isOwn } from '#scene/view/application.ts';
+import type { Run } from '#actions/run.ts';
+import { defineTexts } from '#text/text.ts';
+import { isOwn } from '#scene/model/application.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import {
@@ -11,10 +12,12 @@ import {
   standaloneFileName,
   standaloneHtml,
 } from '../../pictures/scripted/standalone.ts';
-import { useStoreState } from '../../store/store.ts';
+import { useStoreState } from '../../store/base/store.ts';
 import type { Figure } from './figure-editor.ts';
 import { Footer, footerTexts, useDelivery } from './Footer.tsx';
 import type { Form } from './FormMenu.tsx';
+import { imageTexts, IncludeRun } from './IncludeRun.tsx';
+import { useRunOptions } from './use-choices.ts';
 import {
   filmImage,
   filmStandalone,
@@ -33,7 +36,7 @@ const texts = defineTexts('figureExport', {
   image: "The file also holds the script's commands and YAML, even those that are hidden or cut.",
 });
 
-/** A snippet only has drawings. The other forms can run the script again. */
+/** Only an image that includes the run has more than drawings. */
 function contentsOf(figure: Figure | undefined, isDrawingOnly: boolean) {
   if (figure === undefined) return { contents: [] };
 
@@ -55,6 +58,7 @@ function contentsOf(figure: Figure | undefined, isDrawingOnly: boolean) {
 interface FigureFooterProps {
   readonly form: Form;
   readonly menu: ReactNode;
+  readonly watched: Run;
   readonly markup: string;
   readonly figure: Figure | undefined;
   /** Undefined until the preview shows `markup`. */
@@ -88,12 +92,23 @@ function useStandalone(figure: Figure | undefined, job: ExportJob) {
   return { made, make };
 }
 
-export function FigureFooter({ form, menu, markup, figure, studio, job }: FigureFooterProps) {
+export function FigureFooter({
+  form,
+  menu,
+  watched,
+  markup,
+  figure,
+  studio,
+  job,
+}: FigureFooterProps) {
   const say = useSay();
   const kind = form === 'snippet' || form === 'html' ? form : 'image';
-  const { copy, save, outcome } = useDelivery(form + markup);
+  const [{ includesRun = false }, setOptions] = useRunOptions(watched);
+  const isDrawingOnly = kind !== 'image' || !includesRun;
+  const { copy, save, outcome } = useDelivery(`${form} ${isDrawingOnly} ${markup}`);
   const { made, make } = useStandalone(figure, job);
-  const carried = useMemo(() => contentsOf(figure, kind !== 'image'), [figure, kind]);
+  const carried = useMemo(() => contentsOf(figure, isDrawingOnly), [figure, isDrawingOnly]);
+  const warning = kind === 'image' && isDrawingOnly ? imageTexts.pictureOnly() : texts[kind]();
 
   const text = studio && form === 'snippet' ? made?.inline : undefined;
 
@@ -103,7 +118,7 @@ export function FigureFooter({ form, menu, markup, figure, studio, job }: Figure
       save(
         make(ready).then(({ html }) => new File([html], standaloneFileName, { type: 'text/html' })),
       );
-    else save(job.run((progress) => filmImage(ready, form, progress)));
+    else save(job.run((progress) => filmImage(ready, form, includesRun, progress)));
   };
 
   const labelOf = () => {
@@ -117,7 +132,21 @@ export function FigureFooter({ form, menu, markup, figure, studio, job }: Figure
   };
 
   return (
-    <Footer warning={texts[kind]()} code={{ id: form, text }} outcome={outcome} {...carried}>
+    <Footer
+      warning={warning}
+      options={
+        kind === 'image' && (
+          <IncludeRun
+            checked={includesRun}
+            disabled={job.progress !== undefined}
+            onToggle={(isOn) => setOptions({ includesRun: isOn })}
+          />
+        )
+      }
+      code={{ id: form, text }}
+      outcome={outcome}
+      {...carried}
+    >
       {job.progress && <ProgressBar progress={job.progress} />}
       <fieldset hidden={job.progress !== undefined}>{menu}</fieldset>
       {form === 'html' && made && (

@@ -1,14 +1,14 @@
 // The bottom of each of Share's tabs: what the chosen form gives away, and the buttons that take it.
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
-import { findCredentials, type NamedText } from '#actions/credentials.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { NamedText } from '#actions/credentials.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { release } from '#session/links/release.ts';
 import { download } from '../../design/download.ts';
 import { say, useSay } from '../../i18n/say.ts';
 import { useLanguage } from '../../i18n/set-up.ts';
-import { findRelease } from '../../store/start/releases.ts';
-import { usePage } from '../../store/use-page.ts';
-import { credentialTexts } from '../credentials.ts';
+import { findRelease } from '../../store/address/releases.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
+import { credentialTexts, listCredentials } from '../credentials.ts';
 import { isLocalHost } from './local-host.ts';
 import { panelsLabels } from '../../labels/panels.ts';
 import css from './share.module.css';
@@ -96,6 +96,8 @@ interface FooterProps {
   readonly contents: readonly NamedText[];
   /** Secrets that the contents create in a way that a search can't see. */
   readonly secrets?: readonly string[] | undefined;
+  /** The controls that decide what the form contains. */
+  readonly options?: ReactNode;
   readonly needsHost?: boolean;
   /** What the main button copies, if that is known. `id` is for automation. */
   readonly code?: { readonly id: string; readonly text: string | undefined };
@@ -106,7 +108,8 @@ interface FooterProps {
 export function Footer({
   warning,
   contents,
-  secrets = [],
+  secrets,
+  options,
   needsHost,
   code,
   outcome,
@@ -115,11 +118,7 @@ export function Footer({
   const { hostname } = new URL(usePage().address.pageUrl);
   const examples = useLanguage() === 'ko' ? 'examples-ko.html' : 'examples.html';
 
-  const found = useMemo(() => findCredentials(contents), [contents]);
-  const credentials = [
-    ...[...new Set([...found.secrets, ...secrets])].map((name) => `Secret ${name}`),
-    ...found.places.map((name) => name ?? say(credentialTexts.typed())),
-  ];
+  const credentials = useMemo(() => listCredentials(contents, secrets), [contents, secrets]);
 
   const [isAsked, setIsAsked] = useState(false);
   const text = outcome?.byHand ?? code?.text;
@@ -147,7 +146,7 @@ export function Footer({
       )}
       <div className={css.warning} data-carried>
         {credentials.length > 0 && (
-          <p className={css.credentials} data-kind="secrets">
+          <p className={css.credentials} tabIndex={0} data-kind="secrets">
             <b>{`${say(credentialTexts.title())}: `}</b>
             <span translate="no">{credentials.join(', ')}</span>
           </p>
@@ -173,6 +172,7 @@ export function Footer({
           {say(footerTexts.show())}
         </button>
       )}
+      {options}
       <div className={css.actions}>{children}</div>
     </footer>
   );

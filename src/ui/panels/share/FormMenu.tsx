@@ -1,6 +1,7 @@
 // The forms in which a figure goes into a post.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { say } from '../../i18n/say.ts';
+import { figureForms } from '../../storage/share.ts';
 
 const texts = defineTexts('postForm', {
   label: 'Format',
@@ -13,8 +14,7 @@ const texts = defineTexts('postForm', {
   svg: 'Still SVG',
 });
 
-const forms = ['snippet', 'html', 'gif', 'animated', 'png', 'svg'] as const;
-export type Form = (typeof forms)[number];
+export type Form = (typeof figureForms)[number];
 
 interface FormMenuProps {
   /** Until the author chooses one, the menu says what else there is besides the snippet. */
@@ -35,7 +35,7 @@ export function FormMenu({ form, onChange }: FormMenuProps) {
           {say(texts.others())}
         </option>
       )}
-      {forms.map((name) => (
+      {figureForms.map((name) => (
         <option key={name} value={name}>
           {say(texts[name]())}
         </option>

@@ -1,36 +1,40 @@
 // Share → Image: saves the shared moment as a PNG or SVG.
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { Run } from '#actions/run.ts';
 import { Button } from '../../design/Button.tsx';
 import { Choice, Fields } from '../../design/Field.tsx';
-import type { Theme } from '../../store/frame/settings.ts';
+import type { Theme } from '../../store/base/settings-store.ts';
 import { useSay } from '../../i18n/say.ts';
 import { encodePicture, type Format } from '../../pictures/image/encode.ts';
 import { lackOf, recordMoment } from './record-picture.ts';
-import { packMoment } from './pack-moment.ts';
+import { imageTexts, IncludeRun } from './IncludeRun.tsx';
+import { packMoment, type Shared } from './pack-moment.ts';
 import { ScenePreview } from './ScenePreview.tsx';
-import { usePage, useStory } from '../../store/use-page.ts';
+import { usePage, useStory } from '../../store/hooks/use-page.ts';
 import { Footer, footerTexts, useDelivery } from './Footer.tsx';
 import { useCarried } from './use-carried.ts';
+import { useOptions, useRunOptions } from './use-choices.ts';
+import type { ShareOptions } from '../../storage/share.ts';
 import { panelsLabels } from '../../labels/panels.ts';
 import css from './share.module.css';
 
 const noGrowth = { width: 0, height: 0 };
 
-export function ImageTab({ run }: { readonly run: Run }) {
+export function ImageTab({ run, watched }: Shared) {
   const page = usePage();
   const say = useSay();
   const hasStory = useStory((state) => state.openStory !== undefined);
-  const [look, setLook] = useState({ theme: page.settings.state.theme, width: 700 });
+  const [options, setOptions] = useOptions();
+  const { imageTheme: theme = page.settings.state.theme, imageWidth: width = 700 } = options;
+  const [{ includesRun = false }, setRunOptions] = useRunOptions(watched);
   const [preview, setPreview] = useState<Document>();
   const [growth, setGrowth] = useState(noGrowth);
   const [isBusy, setIsBusy] = useState(false);
-  const { save, outcome } = useDelivery();
+  const { save, outcome } = useDelivery(String(includesRun));
   const carried = useCarried(run);
 
-  const change = (changes: Partial<typeof look>) => {
-    setLook({ ...look, ...changes });
+  const change = (changes: Partial<ShareOptions>) => {
+    setOptions(changes);
     setPreview(undefined);
     setGrowth(noGrowth);
   };
@@ -42,22 +46,21 @@ export function ImageTab({ run }: { readonly run: Run }) {
       page.story.setAutoAdvances(false);
       page.session.hold('export');
 
-      const { packed, problem } = await packMoment(page);
-      if (problem !== undefined) throw new Error(problem);
+      const shared = includesRun ? await packMoment(page) : undefined;
+      if (shared?.problem !== undefined) throw new Error(shared.problem);
       // Grow the width first, then the height twice, because each change can alter the layout.
       for (const side of ['width', 'height', 'height'] as const) {
         const lack = await lackOf(from, side);
         flushSync(() => setGrowth((before) => ({ ...before, [side]: before[side] + lack })));
       }
 
-      return await encodePicture(await recordMoment(from), format, packed);
+      return await encodePicture(await recordMoment(from), format, { run: shared?.packed });
     } finally {
       page.session.release('export');
       setIsBusy(false);
     }
   };
 
-  const { theme, width } = look;
   const height = !hasStory && width === 700 ? 560 : 700;
 
   return (
@@ -79,19 +82,29 @@ export function ImageTab({ run }: { readonly run: Run }) {
                 ['light', say(panelsLabels['share.light']())],
                 ['dark', say(panelsLabels['share.dark']())],
               ]}
-              onChange={(value) => change({ theme: value })}
+              onChange={(value) => change({ imageTheme: value })}
             />
-            <Choice<number>
+            <Choice<typeof width>
               label={say(panelsLabels['share.width']())}
               value={width}
-              options={[700, 1200].map((px) => [px, `${px} px`])}
-              onChange={(value) => change({ width: value })}
+              options={([700, 1200] as const).map((px) => [px, `${px} px`])}
+              onChange={(value) => change({ imageWidth: value })}
             />
           </Fields>
           <p>{say(panelsLabels['share.pictureAbout']())}</p>
         </div>
       </div>
-      <Footer {...carried} outcome={outcome}>
+      <Footer
+        {...(includesRun ? carried : { warning: imageTexts.pictureOnly(), contents: [] })}
+        options={
+          <IncludeRun
+            checked={includesRun}
+            disabled={isBusy}
+            onToggle={(isOn) => setRunOptions({ includesRun: isOn })}
+          />
+        }
+        outcome={outcome}
+      >
         {isBusy && <progress aria-label={say(panelsLabels['share.encoding']())} />}
         {(['svg', 'png'] as const).map((format) => (
           <Button

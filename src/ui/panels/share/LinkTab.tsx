@@ -1,14 +1,14 @@
 // Share → Link: this moment's address, or a file if the run is too large for one.
 import { backupManifestPath } from '#actions/home.ts';
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 import { Button } from '../../design/Button.tsx';
 import { Part } from '../../design/Part.tsx';
 import { clock } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
-import { useAnswer } from '../../store/connection/use-answer.ts';
+import { useAnswer } from '../../store/hooks/use-answer.ts';
 import { nameOf } from '../../store/files/files-store.ts';
-import { savedCluster } from '../../store/saved/saved-cluster.ts';
-import { usePage, useStory } from '../../store/use-page.ts';
+import { savedCluster } from '../../storage/saved-cluster.ts';
+import { usePage, useStory } from '../../store/hooks/use-page.ts';
 import { exportCluster } from '../clusters/cluster-file.ts';
 import { Footer, useDelivery } from './Footer.tsx';
 import type { Shared } from './pack-moment.ts';
@@ -20,7 +20,7 @@ import css from './share.module.css';
 
 const copyLink = defineText('share.copyLink', 'Copy the link');
 
-export function LinkTab({ run, packed, momentMs, problem }: Shared) {
+export function LinkTab({ run, isCut, packed, momentMs, problem }: Shared) {
   const page = usePage();
   const { pageUrl } = page.address;
   const hasStory = useStory((state) => state.openStory !== undefined);
@@ -29,7 +29,8 @@ export function LinkTab({ run, packed, momentMs, problem }: Shared) {
   const carried = useCarried(run);
   const link = problem === undefined ? `${pageUrl}#run=${packed}` : undefined;
 
-  const onDisk = Object.keys(useAnswer({ query: 'files' }) ?? {})
+  // The disk has no history, so it may have files from after an earlier moment.
+  const onDisk = Object.keys(useAnswer(isCut ? undefined : { query: 'files' }) ?? {})
     .filter((path) => path !== backupManifestPath)
     .map(nameOf);
   const files = [...new Set([...carried.contents.flatMap(({ name }) => name ?? []), ...onDisk])];

@@ -1,17 +1,17 @@
 // Share → Live cluster: an iframe that runs this cluster in the reader's browser.
-import { useState } from 'react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { Button } from '../../design/Button.tsx';
 import { say } from '../../i18n/say.ts';
-import { controlNames, type ControlName } from '../../store/embed/embed-options.ts';
-import { rankScene } from '../../store/picture/scene-store.ts';
-import { usePage } from '../../store/use-page.ts';
+import { controlNames, type ControlName } from '../../store/address/embed-options.ts';
+import { rankScene } from '../../store/mirror/scene-store.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { Checkbox } from './Checkbox.tsx';
 import { Footer, footerTexts, useDelivery, useHostUrl } from './Footer.tsx';
 import { firstOptions, liveHeight, livePath } from './live-embed.ts';
 import type { Shared } from './pack-moment.ts';
 import { Preview } from './Preview.tsx';
 import { useCarried } from './use-carried.ts';
+import { useOptions, useRunOptions } from './use-choices.ts';
 import css from './share.module.css';
 
 const texts = defineTexts('liveTab', {
@@ -30,12 +30,18 @@ const controlTexts = defineTexts('liveControl', {
   subtitle: 'Captions with Back and Next',
 });
 
-export function LiveTab({ run, packed, problem }: Shared) {
+export function LiveTab({ run, watched, packed, problem }: Shared) {
   const page = usePage();
   const hostUrl = useHostUrl();
   const carried = useCarried(run);
   const ranking = rankScene(page.scene.state);
-  const [options, setOptions] = useState(() => firstOptions(run, ranking));
+  const [chosen, setOptions] = useOptions();
+  const [{ hidesDemo }, setRunOptions] = useRunOptions(watched);
+  const first = firstOptions(watched, ranking);
+  const options = {
+    controls: controlNames.filter((name) => (chosen.controls ?? first.controls).includes(name)),
+    hidesDemo: ranking.demo !== 'absent' && (hidesDemo ?? first.hidesDemo),
+  };
 
   const path = livePath(options, packed);
   const { copy, outcome } = useDelivery(path);
@@ -50,7 +56,7 @@ export function LiveTab({ run, packed, problem }: Shared) {
     const controls = controlNames.filter((each) =>
       each === name ? isOn : options.controls.includes(each),
     );
-    setOptions({ ...options, controls });
+    setOptions({ controls });
   };
 
   const preview = new URL(path, page.address.pageUrl);
@@ -82,7 +88,7 @@ export function LiveTab({ run, packed, problem }: Shared) {
               <Checkbox
                 label={say(texts.demo())}
                 checked={!options.hidesDemo}
-                onToggle={(isOn) => setOptions({ ...options, hidesDemo: !isOn })}
+                onToggle={(isOn) => setRunOptions({ hidesDemo: !isOn })}
                 data-live-demo
               />
             </fieldset>

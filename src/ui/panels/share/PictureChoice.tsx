@@ -1,7 +1,7 @@
 // Chooses a figure's picture by looking: Machines and Apps are small previews of its last frame.
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { ChartGantt } from 'lucide-react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { previewOf } from '#scripted/preview.ts';
 import type { Footage, Script } from '#scripted/script.ts';
 import { say } from '../../i18n/say.ts';

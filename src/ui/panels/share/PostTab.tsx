@@ -1,6 +1,6 @@
 // Share → For a post: a figure's preview beside its stops, and the forms in which it can be taken.
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { compareEnding } from '#scripted/ending.ts';
 import { findScenes, type FoundScene } from '#scripted/markup.ts';
 import { frameMs } from '#scripted/script.ts';
@@ -8,10 +8,11 @@ import { describeMistake } from '#scripted/texts.ts';
 import { Button } from '../../design/Button.tsx';
 import { prefersReducedMotion } from '../../design/media.ts';
 import { say } from '../../i18n/say.ts';
+import { useLanguage } from '../../i18n/set-up.ts';
 import { Projector } from '../../pictures/scripted/projector.ts';
 import { StopControls } from '../../pictures/scripted/StopControls.tsx';
-import { useStoreState } from '../../store/store.ts';
-import { usePage } from '../../store/use-page.ts';
+import { useStoreState } from '../../store/base/store.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { Checkbox } from './Checkbox.tsx';
 import { describeEntry } from './draft-scene.ts';
 import { DrawingControls } from './DrawingControls.tsx';
@@ -19,10 +20,12 @@ import { FigureEditor, type EditorState, type Figure } from './figure-editor.ts'
 import { figureExamples } from './figure-examples.ts';
 import { FigureFooter } from './FigureFooter.tsx';
 import { FigurePreview } from './FigurePreview.tsx';
-import { FormMenu, type Form } from './FormMenu.tsx';
+import { FormMenu } from './FormMenu.tsx';
+import { KeptText } from './KeptText.tsx';
 import type { Shared } from './pack-moment.ts';
 import { presentationOf, type Presentation } from './presentation.ts';
 import { StopList } from './StopList.tsx';
+import { useOptions, useScripts } from './use-choices.ts';
 import { figureWidths, useExport } from './use-export.ts';
 import { useNumberedStill } from './use-numbered-still.ts';
 import { useTyping } from './use-typing.ts';
@@ -38,7 +41,9 @@ const texts = defineTexts('postTab', {
   own: 'What you did',
   from: 'From: {{entry}}',
   includeChange: 'Include the change before it',
-  ownScript: 'Your edited script',
+  ownScripts: 'Your edited scripts',
+  ownScript: 'Your script of {{date}}',
+  editedExample: '{{title}} (edited)',
   examples: 'Examples',
   noInput: 'This is an example. To make your own figure, run a command or break something first.',
   shortened: 'Long pauses were shortened, because a script may simulate only 30 minutes.',
@@ -83,6 +88,12 @@ function usePreviewProjector(figure: Figure | undefined) {
   return { projector, choose };
 }
 
+/** A snippet is filmed at both widths, which doesn't change the author's choice. */
+function useWidth(chosen: keyof typeof figureWidths = innerWidth < 600 ? 'narrow' : 'wide') {
+  const [filmed, setFilmed] = useState<number>();
+  return [filmed ?? figureWidths[chosen], setFilmed] as const;
+}
+
 const draftedPictures = ({ source, outline }: EditorState) =>
   source === 'draft' ? outline?.pictures : undefined;
 
@@ -107,9 +118,9 @@ export function PostTab({ shared, onExporting }: PostTabProps) {
 
   const { projector, choose } = usePreviewProjector(figure);
   const [element, setElement] = useState<HTMLElement>();
-  const [width, setWidth] = useState(figureWidths[innerWidth < 600 ? 'narrow' : 'wide']);
-  const [isScriptOpen, setIsScriptOpen] = useState(false);
-  const [form, setForm] = useState<Form>();
+  const [options, setOptions] = useOptions();
+  const { form, isScriptOpen } = options;
+  const [width, setWidth] = useWidth(options.figureWidth);
   const job = useExport();
   const isExporting = job.progress !== undefined;
   useEffect(() => {
@@ -127,9 +138,7 @@ export function PostTab({ shared, onExporting }: PostTabProps) {
   const presentation = presentationOf(page, figure?.scene);
   const isReady = work === 'none' && mistake === undefined;
   const studio =
-    isReady && shown && element
-      ? { projector: shown, element, presentation, width, setWidth }
-      : undefined;
+    isReady && shown && element ? { projector: shown, element, presentation, setWidth } : undefined;
   const seconds = Math.round(((figure?.recording.frames.length ?? 0) * frameMs) / 1000);
   const summary = still ? texts.numbered() : texts.length({ seconds });
 
@@ -155,7 +164,7 @@ export function PostTab({ shared, onExporting }: PostTabProps) {
                 key={name}
                 type="button"
                 aria-pressed={width === figureWidths[name]}
-                onClick={() => setWidth(figureWidths[name])}
+                onClick={() => setOptions({ figureWidth: name })}
                 data-figure-width={figureWidths[name]}
               >
                 {say(texts[name]())}
@@ -194,11 +203,12 @@ export function PostTab({ shared, onExporting }: PostTabProps) {
               )}
             </fieldset>
           )}
+          <KeptText editor={editor} {...state} />
           <div className={css.options}>
             <button
               type="button"
               className={share.link}
-              onClick={() => setIsScriptOpen(!isScriptOpen)}
+              onClick={() => setOptions({ isScriptOpen: !isScriptOpen })}
               data-edit-script
             >
               {say(isScriptOpen ? texts.showStops() : texts.editScript())}
@@ -209,7 +219,8 @@ export function PostTab({ shared, onExporting }: PostTabProps) {
       </div>
       <FigureFooter
         form={form ?? 'snippet'}
-        menu={<FormMenu form={form} onChange={setForm} />}
+        menu={<FormMenu form={form} onChange={(chosen) => setOptions({ form: chosen })} />}
+        watched={shared.watched}
         {...{ markup, figure, studio, job }}
       />
     </>
@@ -254,18 +265,34 @@ function CommandsOption({ editor, scene, work }: CommandsProps) {
 }
 
 function SourceMenu({ editor, source, outline }: EditorState & { readonly editor: FigureEditor }) {
+  const language = useLanguage();
+  const scripts = useScripts();
+  const own = Object.entries(scripts)
+    .filter(([id]) => !(id in figureExamples))
+    .toSorted(([, a], [, b]) => b.editedAt - a.editedAt);
+  const dateOf = (ms: number) =>
+    new Date(ms).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'medium' });
+
   return (
     <select
       aria-label={say(texts.source())}
       value={source === 'draft' ? (outline?.first.index ?? '') : source}
       onChange={({ target: { value } }) =>
-        /^\d+$/.test(value) ? editor.draft(Number(value)) : editor.load(value)
+        /^\d+$/.test(value) ? editor.draftFrom(Number(value)) : editor.openScript(value)
       }
       data-figure-from
       data-figure-example
     >
       {outline === undefined && source === 'draft' && <option value="">{say(texts.own())}</option>}
-      {editor.edited.has('script') && <option value="script">{say(texts.ownScript())}</option>}
+      {own.length > 0 && (
+        <optgroup label={say(texts.ownScripts())}>
+          {own.map(([id, { editedAt }]) => (
+            <option key={id} value={id}>
+              {say(texts.ownScript({ date: dateOf(editedAt) }))}
+            </option>
+          ))}
+        </optgroup>
+      )}
       {outline && (
         <optgroup label={say(texts.own())}>
           {outline.entries.map((entry) => (
@@ -278,7 +305,7 @@ function SourceMenu({ editor, source, outline }: EditorState & { readonly editor
       <optgroup label={say(texts.examples())}>
         {Object.entries(figureExamples).map(([name, title]) => (
           <option key={name} value={name}>
-            {say(title())}
+            {say(name in scripts ? texts.editedExample({ title: say(title()) }) : title())}
           </option>
         ))}
       </optgroup>
@@ -297,7 +324,7 @@ function IncludeChange({
     change && (
       <Button
         title={describeEntry(change)}
-        onClick={() => editor.draft(change.index)}
+        onClick={() => editor.draftFrom(change.index)}
         data-include-change
       >
         {say(texts.includeChange())}

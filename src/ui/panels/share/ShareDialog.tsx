@@ -5,18 +5,18 @@ import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { onDemand } from '../../design/on-demand.tsx';
 import { Part } from '../../design/Part.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { LinkTab } from './LinkTab.tsx';
 import { LiveTab } from './LiveTab.tsx';
 import { packMoment, type Shared } from './pack-moment.ts';
+import { useOptions } from './use-choices.ts';
+import { shareTabs as tabs } from '../../storage/share.ts';
 import { panelsLabels } from '../../labels/panels.ts';
 import css from './share.module.css';
 
 // The dialog and its link don't wait for the code that films and encodes.
 const PostTab = onDemand(() => import('./PostTab.tsx').then((module) => module.PostTab));
 const ImageTab = onDemand(() => import('./ImageTab.tsx').then((module) => module.ImageTab));
-
-const tabs = ['post', 'live', 'link', 'picture'] as const;
 
 export function ShareDialog() {
   const page = usePage();
@@ -29,7 +29,13 @@ export function ShareDialog() {
     return () => page.session.release('share');
   }, [page]);
 
+  const [{ tab: lastTab = 'post' }, setOptions] = useOptions();
   const [chosen, setChosen] = useState<string>();
+  const choose = (name: string) => {
+    setChosen(name);
+    setOptions({ tab: tabs.find((each) => each === name) });
+  };
+
   const isAboutLink =
     page.view.state.dialog === 'share-link' ||
     page.lesson.state.phase !== 'list' ||
@@ -43,7 +49,7 @@ export function ShareDialog() {
     post: <PostTab shared={shared} onExporting={setIsExporting} />,
     live: <LiveTab {...shared} />,
     link: <LinkTab {...shared} />,
-    picture: <ImageTab run={shared.run} />,
+    picture: <ImageTab {...shared} />,
   };
 
   return (
@@ -55,8 +61,8 @@ export function ShareDialog() {
     >
       <Tabs.Root
         className={css.tabs}
-        value={chosen ?? (isAboutLink ? 'link' : 'post')}
-        onValueChange={setChosen}
+        value={chosen ?? (isAboutLink ? 'link' : lastTab)}
+        onValueChange={choose}
       >
         <Tabs.List className={css.switch}>
           {tabs.map((name) => (

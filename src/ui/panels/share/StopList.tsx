@@ -1,11 +1,11 @@
 // A figure's stops under their steps, each with its caption and a switch that cuts it.
 import { useLayoutEffect, useRef } from 'react';
-import { defineTexts } from '#actions/text.ts';
-import { shortMachine } from '#scene/history/names.ts';
+import { defineTexts } from '#text/text.ts';
+import { shortMachine } from '#scene/record/names.ts';
 import { limits, shownSteps, type Step, type Stop } from '#scripted/script.ts';
 import { say } from '../../i18n/say.ts';
 import type { Projector } from '../../pictures/scripted/projector.ts';
-import { useStoreState } from '../../store/store.ts';
+import { useStoreState } from '../../store/base/store.ts';
 import type { Figure, FigureEditor } from './figure-editor.ts';
 import { useTyping } from './use-typing.ts';
 import css from './post.module.css';

@@ -1,8 +1,8 @@
 // Which picture a draft starts on, and what that must draw for the draft's requests.
-import type { TracedRequest } from '#scene/story/traced-requests.ts';
-import type { Chapter } from '#scene/story/chapters.ts';
-import { isOwn } from '#scene/view/application.ts';
-import { parseRef, type Ref } from '#scene/view/catalog.ts';
+import type { TracedRequest } from '#scene/tell/story/traced-requests.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
+import { isOwn } from '#scene/model/application.ts';
+import { parseRef, type Ref } from '#scene/model/catalog.ts';
 
 /** What the entries that a draft shows have done. */
 export interface Subject {

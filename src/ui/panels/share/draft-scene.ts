@@ -1,10 +1,10 @@
 // Where a figure starts: with what the page shows, or with an example.
-import type { Run } from '#actions/run.ts';
 import { exampleIn, outlineRun, type DraftEntry, type Outline } from './from-run.ts';
 import { minutesAndSeconds } from '../../i18n/format.ts';
 import { say } from '../../i18n/say.ts';
 import { GroupChoices, notableGroups } from '../../pictures/timeline/open-groups.ts';
 import type { Page } from '../../store/page.ts';
+import type { Shared } from './pack-moment.ts';
 
 const maxLabelLength = 44;
 
@@ -26,7 +26,7 @@ async function openLanes(page: Page): Promise<readonly string[] | undefined> {
 /** `from` is the index of the first input to show. Undefined if the user has done nothing to show. */
 export async function outlinePage(
   page: Page,
-  { run, momentMs }: { run: Run; momentMs: number },
+  { watched: run, momentMs }: Shared,
   from: number | undefined,
 ): Promise<Outline | undefined> {
   const { language } = page.settings.state;
@@ -35,7 +35,7 @@ export async function outlinePage(
       run,
       momentMs,
       language,
-      view: page.apps.state.picture,
+      view: page.view.state.picture,
       focus: page.focus.state.focus,
       lanes: await openLanes(page),
       ask: (query) => page.session.query(query),

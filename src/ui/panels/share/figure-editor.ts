@@ -1,18 +1,34 @@
 // The figure that Share is editing. Its markup is the only state that counts: every control changes
-// that text, and the preview follows it. It outlives the dialog.
-import { sameData } from '#scene/history/diff.ts';
-import { CaptionEdits, editAttributes, editStop, type Attributes } from '#scripted/edit-script.ts';
+// that text, and the preview follows it. `share-choices.ts` saves it.
+import {
+  CaptionEdits,
+  editAttributes,
+  editStop,
+  type Attributes,
+  type UnusedCaption,
+} from '#scripted/edit-script.ts';
 import { findScenes, type FoundScene } from '#scripted/markup.ts';
 import { parseScript } from '#scripted/parse-script.ts';
 import type { Footage, Recording, Script, Stop } from '#scripted/script.ts';
 import { applyCaptions, footageKey, nameOfStop } from '#scripted/stops.ts';
 import { fail, mistakes, ScriptError, type Mistake } from '#scripted/texts.ts';
 import { prepareRecorder, recordInWorker } from '../../pictures/scripted/record-in-worker.ts';
+import { stored } from '../../storage/registry.ts';
+import type { RunOptions } from '../../storage/share.ts';
 import type { Page } from '../../store/page.ts';
-import { Store } from '../../store/store.ts';
+import { Store } from '../../store/base/store.ts';
 import { loadExample, outlinePage } from './draft-scene.ts';
+import { figureExamples } from './figure-examples.ts';
 import { markupOf, recordDraft, type Outline } from './from-run.ts';
 import type { Shared } from './pack-moment.ts';
+import {
+  choicesFor,
+  choose,
+  chooseFor,
+  deleteScript,
+  newScriptId,
+  saveScript,
+} from './share-choices.ts';
 
 /** A script that works, and what it plays. */
 export interface Figure {
@@ -23,7 +39,7 @@ export interface Figure {
 }
 
 export interface EditorState {
-  /** `draft`, `script` once the author has typed in a draft's script, or the name of an example. */
+  /** `draft`, the id of a script that the author has typed in, or the name of an example. */
   readonly source: string;
   readonly markup: string;
   /** The last one that worked. */
@@ -33,18 +49,33 @@ export interface EditorState {
   readonly work: 'none' | 'updating' | 'replacing';
   /** What the user did, if anything. */
   readonly outline: Outline | undefined;
+  /** What the author wrote for the cluster's other drafts. */
+  readonly unusedCaptions: readonly UnusedCaption[];
 }
 
 const firstExample = 'election';
 
+const partsOf = (outline: Outline | undefined): string[] =>
+  String(outline?.attributes['show'] ?? '').match(/\S+/g) ?? [];
+
+/** Saving leaves out the attributes that the author has removed. */
+const restored = (chosen: Attributes | undefined): Attributes | undefined =>
+  chosen && {
+    view: undefined,
+    show: undefined,
+    highlight: undefined,
+    layer: undefined,
+    lanes: undefined,
+    ...chosen,
+  };
+
 /** Use with `page.part(FigureEditor)`. */
 export class FigureEditor extends Store<EditorState> {
-  /** The markup of each source that the author has changed. */
-  readonly edited = new Map<string, string>();
   private shared: Shared | undefined;
+  /** The draft's, which are saved with the cluster. */
   private captions = new CaptionEdits();
-  /** The author's choices for the draft. */
-  private choices: { from?: number; attributes?: Attributes; look?: Attributes } = {};
+  /** A script has its captions in its text. These only outlast a change of its parts. */
+  private scriptCaptions = new CaptionEdits();
   private job: { readonly abort: AbortController; readonly key: string } | undefined;
 
   constructor(private readonly page: Page) {
@@ -55,7 +86,16 @@ export class FigureEditor extends Store<EditorState> {
       mistake: undefined,
       work: 'replacing',
       outline: undefined,
+      unusedCaptions: [],
     });
+  }
+
+  private get choices(): RunOptions {
+    return choicesFor(this.page, (this.shared as Shared).watched);
+  }
+
+  private choose(changes: RunOptions): void {
+    chooseFor(this.page, (this.shared as Shared).watched, changes);
   }
 
   /** Drafts what has happened up to this moment, unless the author is at work on another script. */
@@ -66,17 +106,17 @@ export class FigureEditor extends Store<EditorState> {
 
     this.captions = new CaptionEdits(this.page.saver.captions);
 
-    const inputs = shared.run.inputs.slice(0, before?.run.inputs.length);
-    // After Undo or in another cluster, the chosen entry and parts may not exist.
-    if (!sameData(before?.run, { ...shared.run, inputs })) this.choices = {};
-
-    const { source } = this.state;
-    if (source === 'draft' || !this.edited.has(source)) return this.draft();
+    const { source, from } = this.choices;
+    if (source === undefined || !this.exists(source)) return this.draft();
 
     this.start('replacing', async (signal) => {
-      this.setState({ outline: await outlinePage(this.page, shared, this.choices.from) });
-      if (!signal.aborted) this.update('replacing');
+      this.setState({ outline: await outlinePage(this.page, shared, from) });
+      if (!signal.aborted) this.load(source);
     });
+  }
+
+  private exists(source: string): boolean {
+    return source in this.page.storage.read(stored.figureScripts) || source in figureExamples;
   }
 
   /** Stops a recording that nobody is waiting for. `open` starts it again. */
@@ -86,12 +126,21 @@ export class FigureEditor extends Store<EditorState> {
   }
 
   /** `from` is the index of the first input to show. */
-  draft(from = this.choices.from): void {
-    if (from !== undefined) this.choices.from = from;
+  draftFrom(from: number | undefined): void {
+    this.choose({ source: undefined, from });
+    this.draft();
+  }
 
+  /** Goes to an example, or to one of the author's own scripts. */
+  openScript(source: string): void {
+    this.choose({ source });
+    this.load(source);
+  }
+
+  private draft(): void {
     this.start('replacing', async (signal) => {
       const record = prepareRecorder(signal);
-      const found = await outlinePage(this.page, this.shared as Shared, from);
+      const found = await outlinePage(this.page, this.shared as Shared, this.choices.from);
       if (signal.aborted) return;
 
       this.addNewParts(found);
@@ -99,8 +148,12 @@ export class FigureEditor extends Store<EditorState> {
       if (found === undefined) return this.load(firstExample);
 
       // If it can't be recorded, this is the script that the mistake is about.
-      const { attributes, look } = this.choices;
-      const outline = { ...found, attributes: { ...found.attributes, ...attributes, ...look } };
+      const { attributes } = this.choices;
+      const { look } = this.page.storage.read(stored.share);
+      const outline = {
+        ...found,
+        attributes: { ...found.attributes, ...restored(attributes), ...look },
+      };
       this.setState({ source: 'draft', markup: markupOf(outline.attributes, outline.steps) });
 
       const { markup, footage, script } = await recordDraft(outline, record);
@@ -111,31 +164,65 @@ export class FigureEditor extends Store<EditorState> {
 
   /** What the user has done since choosing the parts may involve more of them. */
   private addNewParts(outline: Outline | undefined): void {
-    const { attributes } = this.choices;
+    const { attributes, knownParts = [] } = this.choices;
     if (attributes?.['show'] === undefined || attributes['view'] !== outline?.attributes['view'])
       return;
 
-    const partsOf = (each?: Outline) => String(each?.attributes['show'] ?? '').match(/\S+/g) ?? [];
-    const known = new Set([...partsOf(this.state.outline), ...attributes['show'].split(' ')]);
+    const known = new Set([...knownParts, ...attributes['show'].split(' ')]);
     const added = partsOf(outline).filter((name) => !known.has(name));
-    this.choices.attributes = { ...attributes, show: [attributes['show'], ...added].join(' ') };
+    const show = [attributes['show'], ...added].join(' ');
+    this.choose({ attributes: { ...attributes, show }, knownParts: partsOf(outline) });
   }
 
-  /** Goes to an example, or back to the author's own script. */
-  load(source: string): void {
+  private load(source: string): void {
     this.start('replacing', async (signal) => {
-      const markup = this.edited.get(source) ?? (await loadExample(this.page, source));
+      const edited = this.page.storage.read(stored.figureScripts)[source];
+      const markup = edited?.markup ?? (await loadExample(this.page, source));
       if (signal.aborted) return;
 
+      this.scriptCaptions = new CaptionEdits();
       this.setState({ source, markup });
       this.update('replacing');
     });
   }
 
   setScript(markup: string): void {
-    if (this.state.source === 'draft') this.setState({ source: 'script' });
+    if (this.state.source === 'draft') {
+      this.scriptCaptions = new CaptionEdits(this.captions.save());
+      this.setState({ source: newScriptId() });
+    }
+
     this.setMarkup(markup);
     this.update('replacing');
+  }
+
+  /** Deletes the open script, or resets the open example. Returns the function that undoes that. */
+  discardScript(): () => void {
+    const { source, markup } = this.state;
+    deleteScript(this.page, source);
+    if (this.exists(source)) this.load(source);
+    else this.draftFrom(this.choices.from);
+
+    return () => {
+      saveScript(this.page, source, markup, markup);
+      this.openScript(source);
+    };
+  }
+
+  /** Deletes one of `unusedCaptions`. Returns the function that undoes that. */
+  discardCaption(id: string): () => void {
+    const save = () => {
+      this.page.saver.captionsChanged(this.captions.save());
+      this.update('updating');
+    };
+
+    const restore = this.captions.discard(id);
+    save();
+
+    return () => {
+      restore();
+      save();
+    };
   }
 
   /** The stop may be from an earlier figure, if a recording ended while the author was typing. */
@@ -157,7 +244,11 @@ export class FigureEditor extends Store<EditorState> {
     // They only make sense together, so none of them follows the page from now on.
     const { view, show, highlight, layer, lanes } =
       findScenes(this.state.markup)[0]?.attributes ?? {};
-    if (source === 'draft') this.choices.attributes = { view, show, highlight, layer, lanes };
+    if (source === 'draft')
+      this.choose({
+        attributes: { view, show, highlight, layer, lanes },
+        knownParts: partsOf(this.state.outline),
+      });
 
     if (mistake === undefined) this.update('updating');
     else if (source === 'draft') this.draft();
@@ -166,13 +257,18 @@ export class FigureEditor extends Store<EditorState> {
 
   /** For attributes that the recording doesn't depend on, such as the theme. */
   setLook(changes: Attributes): void {
-    this.choices.look = { ...this.choices.look, ...changes };
+    choose(this.page, { look: { ...this.page.storage.read(stored.share).look, ...changes } });
     this.setMarkup(editAttributes(this.state.markup, changes));
     this.update('updating');
   }
 
   private setMarkup(markup: string): void {
-    this.edited.set(this.state.source, markup);
+    const { source, markup: before } = this.state;
+    if (source !== 'draft') {
+      saveScript(this.page, source, markup, before);
+      this.choose({ source });
+    }
+
     this.setState({ markup });
   }
 
@@ -211,20 +307,21 @@ export class FigureEditor extends Store<EditorState> {
 
     // Other parts can have other stops.
     const { work, markup } = this.state;
-    if (work === 'updating' && this.isDrafted)
-      this.setMarkup(this.captions.write(markup, footage, script));
+    if (work === 'updating' && this.edits)
+      this.setMarkup(this.edits.write(markup, footage, script));
     this.show(footage);
   }
 
-  private get isDrafted(): boolean {
-    return ['draft', 'script'].includes(this.state.source);
+  /** An example has captions of its own, so it has none. */
+  private get edits(): CaptionEdits | undefined {
+    const { source } = this.state;
+    if (source in figureExamples) return undefined;
+    return source === 'draft' ? this.captions : this.scriptCaptions;
   }
 
   private noteEdits(footage: Footage, script: Script): void {
-    if (!this.isDrafted) return;
-
-    this.captions.read(footage, script);
-    this.page.saver.captionsChanged(this.captions.save());
+    this.edits?.read(footage, script);
+    if (this.state.source === 'draft') this.page.saver.captionsChanged(this.captions.save());
   }
 
   private show(footage: Footage): void {
@@ -233,7 +330,12 @@ export class FigureEditor extends Store<EditorState> {
 
     this.close();
     this.noteEdits(footage, script);
-    this.setState({ figure, mistake: undefined, work: 'none' });
+
+    // After an Undo there may be no draft left, and an example takes its place.
+    const { source, outline } = this.state;
+    const isListed = source === 'draft' || outline === undefined;
+    const unusedCaptions = isListed ? this.captions.unused(footage, script) : [];
+    this.setState({ figure, unusedCaptions, mistake: undefined, work: 'none' });
   }
 
   private start(

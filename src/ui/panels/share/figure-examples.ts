@@ -1,5 +1,5 @@
 // The examples in public/figures/, by the name of their file.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const figureExamples = defineTexts('figureExample', {
   'control-plane': "The control plane's components",

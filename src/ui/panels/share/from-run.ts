@@ -1,17 +1,17 @@
 // Writes what a user watched as a figure's markup: every input at its own time,
 // in their picture. Its footage then gives the captions.
 import { Document, parseDocument, visit } from 'yaml';
-import type { Language } from '#actions/languages.ts';
+import type { Language } from '#text/languages.ts';
 import type { Command } from '#actions/command.ts';
 import type { RecordedInput, Run } from '#actions/run.ts';
 import { isAction } from '#actions/actions.ts';
 import { addOnsFile, isAutomatic, markAutomatic } from '#actions/automatic-line.ts';
-import type { Sentence } from '#actions/text.ts';
-import type { SceneRecord, PodRecord } from '#scene/history/records.ts';
-import { controlPlaneId, type Focus, type LayerName } from '#scene/map/focus.ts';
-import { fixedGroups, type TimelineModel } from '#scene/timeline/model.ts';
-import { parseRef } from '#scene/view/catalog.ts';
-import { rankRecords } from '#scene/view/subject.ts';
+import type { Sentence } from '#text/text.ts';
+import type { SceneRecord, PodRecord } from '#scene/record/records.ts';
+import { controlPlaneId, type Focus, type LayerName } from '#scene/draw/map/focus.ts';
+import { fixedGroups, type TimelineModel } from '#scene/judge/availability/timeline.ts';
+import { parseRef } from '#scene/model/catalog.ts';
+import { rankRecords } from '#scene/model/subject.ts';
 import type { Answer, InputOutcome } from '#session/answers.ts';
 import { shopRun } from '#session/run/opening.ts';
 import type { Query } from '#session/protocol.ts';
@@ -23,16 +23,16 @@ import { deedOf, findChangeBefore, findPoint } from './draft-point.ts';
 import { tidyInputs } from './tidy-inputs.ts';
 import { limits, type Footage, type Script } from '#scripted/script.ts';
 import { revisionOf, workloadsIn } from '#scripted/situations.ts';
-import { isSystem } from '../../store/picture/system-pods.ts';
-import type { Chapter } from '#scene/story/chapters.ts';
-import type { ElementId } from '#scene/story/story.ts';
-import type { MapDetails } from '#scene/map/details.ts';
+import { isSystem } from '../../store/mirror/system-pods.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
+import type { MapDetails } from '#scene/draw/map/details.ts';
 import { nameToShow, oneBoxName } from '#scripted/parts.ts';
 import { findSharedServices } from '#scripted/remarks.ts';
 import { isAuthorsTaint } from '#scripted/taints.ts';
-import { factsOfRecords } from '#scene/facts/facts.ts';
-import type { Setting } from '#scene/settings/setting.ts';
-import { labels } from '#scene/map/layers.ts';
+import { factsOfRecords } from '#scene/model/facts/facts.ts';
+import type { Setting } from '#scene/judge/settings/setting.ts';
+import { labels } from '#scene/draw/map/layers.ts';
 import type { Attributes } from '#scripted/edit-script.ts';
 import { partsOnPath, suitsApps, workloadsOnPath, type Subject } from './draft-picture.ts';
 

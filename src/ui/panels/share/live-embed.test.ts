@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Command } from '#actions/command.ts';
-import { Ranking } from '#scene/view/subject.ts';
+import { Ranking } from '#scene/model/subject.ts';
 import { shopRun } from '#session/run/opening.ts';
-import { parseEmbed } from '../../store/embed/embed-options.ts';
+import { parseEmbed } from '../../store/address/embed-options.ts';
 import { firstOptions, livePath } from './live-embed.ts';
 import { isLocalHost } from './local-host.ts';
 

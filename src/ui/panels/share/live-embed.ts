@@ -1,8 +1,8 @@
 // What Share writes for a live cluster: its first options, and its address.
 import type { Run } from '#actions/run.ts';
-import type { Ranking } from '#scene/view/subject.ts';
+import type { Ranking } from '#scene/model/subject.ts';
 import { shopRun } from '#session/run/opening.ts';
-import type { ControlName } from '../../store/embed/embed-options.ts';
+import type { ControlName } from '../../store/address/embed-options.ts';
 
 export const liveHeight = 720;
 

@@ -1,8 +1,8 @@
 // Reopens the run that is embedded in a shared image.
 import { say } from '../../i18n/say.ts';
-import { startRun } from '../../store/start/boot.ts';
+import { startRun } from '../../clusters/boot.ts';
 import { findRun } from '../../pictures/image/carried-run.ts';
-import { readRun } from '../../store/start/read-run.ts';
+import { readRun } from '../../clusters/read-run.ts';
 import type { Page } from '../../store/page.ts';
 import { panelsLabels } from '../../labels/panels.ts';
 

@@ -1,17 +1,24 @@
 // Encodes the current moment for links and images.
+import type { HomeFile } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import { defineText } from '#actions/text.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import { defineText } from '#text/text.ts';
 import { say } from '../../i18n/say.ts';
 import { encodeLinkIfItFits } from '#session/links/encode-link.ts';
 import { decodeLink } from '#session/links/link.ts';
-import { problemText } from '../../store/start/read-run.ts';
+import { problemText } from '../../clusters/read-run.ts';
+import { helloPath, nameOf } from '../../store/files/files-store.ts';
 import type { Page } from '../../store/page.ts';
 
-const tooLarge = defineText('share.tooLarge', 'This run is too large for a link.');
+export const tooLarge = defineText('share.tooLarge', 'This run is too large for a link.');
 
 export interface Shared {
+  /** What a link replays: `watched`, and then an input that saves the editor's unsaved text. */
   readonly run: Run;
+  /** The page's run, up to the moment shown. */
+  readonly watched: Run;
+  /** Whether the page has inputs after that moment. */
+  readonly isCut: boolean;
   /** The text after `#run=`. */
   readonly packed: string;
   readonly momentMs: number;
@@ -19,18 +26,42 @@ export interface Shared {
   readonly problem: string | undefined;
 }
 
-/** Packs the run, the displayed moment and the open step into the text of a link. */
+/** The editor's texts that the laptop doesn't have. The one in front is last, and so opens first. */
+function unsavedFiles({ files, drafts }: Page): readonly HomeFile[] {
+  const { saved, chosen } = files.state;
+  const texts = files.texts();
+  // Every page has the untouched hello.yaml.
+  const isUnsaved = (path: string) =>
+    path in drafts.state || (!(path in saved) && path !== helloPath && texts[path] !== '');
+
+  return files
+    .tabs()
+    .filter(isUnsaved)
+    .toSorted((a, b) => Number(a === chosen) - Number(b === chosen))
+    .map((path) => ({ name: nameOf(path), text: texts[path] ?? '' }));
+}
+
+function withFiles(run: Run, files: readonly HomeFile[], atMs: number): Run {
+  if (files.length === 0) return run;
+
+  const command = { do: 'save', machine: 'laptop', files } as const;
+  return { ...run, inputs: [...run.inputs, { atMs, command }] };
+}
+
+/** Packs the run up to the displayed moment, the editor's text and the open step into the text of a link. */
 export async function packMoment(page: Page): Promise<Shared> {
   // After a crash there is no session to ask.
   const stopped = page.run.state.phase === 'crashed' ? page.saver.place : undefined;
 
   // The session responds in order, so the frame from an earlier pause has arrived by then. The
   // picture may still lag behind it.
-  const run = stopped?.run ?? (await page.session.readRun());
+  const whole = stopped?.run ?? (await page.session.readRun());
   page.presentation.applyPending();
 
   const told = page.story.state.openStory?.story;
   const momentMs = Math.max(page.run.state.nowMs, stopped?.atMs ?? 0);
+  const watched = { ...whole, inputs: whole.inputs.filter(({ atMs }) => atMs <= momentMs) };
+  const run = withFiles(watched, unsavedFiles(page), momentMs);
   const story =
     told === undefined ? undefined : { root: told.root, step: Math.max(1, told.steps.length) };
   const landmark = await page.session.query({ query: 'landmark', atMs: momentMs, told: story });
@@ -40,12 +71,14 @@ export async function packMoment(page: Page): Promise<Shared> {
     language: page.settings.state.language,
     ...definedFields({
       landmark,
-      view: page.apps.state.picture === 'machines' ? undefined : page.apps.state.picture,
+      view: page.view.state.picture === 'machines' ? undefined : page.view.state.picture,
     }),
   });
 
   return {
     run,
+    watched,
+    isCut: watched.inputs.length < whole.inputs.length,
     packed: packed ?? '',
     momentMs,
     problem:

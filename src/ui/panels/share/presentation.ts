@@ -1,6 +1,6 @@
 // What a figure's attributes say about everything around its picture.
 import type { FoundScene } from '#scripted/markup.ts';
-import { parseEmbed, type EmbedOptions } from '../../store/embed/embed-options.ts';
+import { parseEmbed, type EmbedOptions } from '../../store/address/embed-options.ts';
 import type { Page } from '../../store/page.ts';
 
 export type Presentation = ReturnType<typeof presentationOf>;

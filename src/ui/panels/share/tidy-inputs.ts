@@ -27,6 +27,7 @@ export function tidyInputs<T extends RecordedInput>(
     const { command } = input;
     if (!isShown(input) && onlyLooks(command)) return [];
 
+    if (command.do === 'save' && command.removes !== undefined) saved.clear();
     if (command.do === 'save') for (const { name, text } of command.files) saved.set(name, text);
     if (command.do !== 'run') return input;
 

@@ -1,6 +1,7 @@
 // Films the preview for a file or a snippet, with progress and Cancel.
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { say } from '../../i18n/say.ts';
 import { encodePicture, type Format } from '../../pictures/image/encode.ts';
 import { embedFonts } from '../../pictures/image/fonts.ts';
 import { nextTask } from '../../pictures/image/next-task.ts';
@@ -8,8 +9,9 @@ import { hexColor } from '../../pictures/image/trace.ts';
 import { filmFigure, filmStop } from '../../pictures/scripted/film-figure.ts';
 import type { Projector } from '../../pictures/scripted/projector.ts';
 import type { Drawing, Look, Standalone } from '../../pictures/scripted/standalone.ts';
-import { Store } from '../../store/store.ts';
-import { usePage } from '../../store/use-page.ts';
+import { Store } from '../../store/base/store.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
+import { tooLarge } from './pack-moment.ts';
 import type { Presentation } from './presentation.ts';
 
 /** The widths of a post's column on a desktop and on a phone, in CSS pixels. */
@@ -20,8 +22,8 @@ export interface Studio {
   readonly projector: Projector;
   readonly element: HTMLElement;
   readonly presentation: Presentation;
-  readonly width: number;
-  readonly setWidth: (width: number) => void;
+  /** Undefined returns to the width that the author chose. */
+  readonly setWidth: (width: number | undefined) => void;
 }
 
 /** Makes a callback for one part of an export, between two percentages. It throws after Cancel. */
@@ -29,7 +31,7 @@ type Progress = (from: number, to: number) => (share: number) => void;
 
 /** Films the preview at both widths, and for Auto in both themes. */
 export async function filmStandalone(studio: Studio, progress: Progress): Promise<Standalone> {
-  const { projector, element, presentation, width, setWidth } = studio;
+  const { projector, element, presentation, setWidth } = studio;
   const { isAuto, hasButtons } = presentation;
   const { dataset } = element.ownerDocument.documentElement;
   const slot = element.querySelector('[data-controls-slot]') as HTMLElement;
@@ -77,13 +79,14 @@ export async function filmStandalone(studio: Studio, progress: Progress): Promis
   } finally {
     slot.hidden = true;
     dataset['theme'] = presentation.theme;
-    setWidth(width);
+    setWidth(undefined);
   }
 }
 
 export async function filmImage(
   { projector, element }: Studio,
   format: Format,
+  includesRun: boolean,
   progress: Progress,
 ): Promise<File> {
   const tracing = format === 'gif' ? 50 : 100;
@@ -93,8 +96,10 @@ export async function filmImage(
   const film = await (moves
     ? filmFigure(element, projector, progress(0, tracing))
     : filmStop(element, projector));
-  const packed = projector.linkTo(projector.frame) ?? '';
-  return encodePicture(film, format, packed, progress(tracing, 100));
+  const run = includesRun ? projector.linkTo(projector.frame) : undefined;
+  if (includesRun && run === undefined) throw new Error(say(tooLarge()));
+
+  return encodePicture(film, format, { run, onFrame: progress(tracing, 100) });
 }
 
 export type ExportJob = ReturnType<typeof useExport>;

@@ -1,4 +1,4 @@
-// A text field that hands its value on once the typing pauses, or when it loses the focus or goes away.
+// A text field that hands its value on once the typing pauses, or when it loses the focus, or it or the page goes away.
 import { useEffect, useRef, useState, type ChangeEvent } from 'react';
 
 /** Returns the field's props. What was typed stays until `value` has changed too. */
@@ -11,7 +11,17 @@ export function useTyping(value: string, commit: (text: string) => void, pauseMs
     run?.();
   });
 
-  useEffect(() => flush, [flush]);
+  useEffect(() => {
+    // In the capture phase, the text is in time for the page's last save.
+    const listeners = new AbortController();
+    for (const type of ['visibilitychange', 'pagehide'])
+      addEventListener(type, flush, { capture: true, signal: listeners.signal });
+
+    return () => {
+      listeners.abort();
+      flush();
+    };
+  }, [flush]);
   useEffect(() => {
     const timer = setTimeout(flush, pauseMs);
     return () => clearTimeout(timer);

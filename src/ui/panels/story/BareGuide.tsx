@@ -1,7 +1,7 @@
 // The kubeadm steps that turn bare machines into a cluster.
 import { useSay } from '../../i18n/say.ts';
 import { LineToRun } from '../LineToRun.tsx';
-import { useScene } from '../../store/use-page.ts';
+import { useScene } from '../../store/hooks/use-page.ts';
 import { pageLabels } from '../../labels/page.ts';
 import css from './story.module.css';
 

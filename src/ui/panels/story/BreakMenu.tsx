@@ -1,16 +1,16 @@
 // More failures: one row for each fault. It breaks the current cluster, or a practice cluster.
-import { useState } from 'react';
-import { disasters } from '#scene/story/disasters.ts';
+import { useEffect, useState } from 'react';
+import type { SceneRecord } from '#scene/record/records.ts';
+import { disasters } from '#scene/tell/story/disasters.ts';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { healAll, injectAll } from '../../store/commands/actions.ts';
-import { startDisaster } from '../../store/start/disaster.ts';
-import { usePage } from '../../store/use-page.ts';
+import { startDisaster } from '../../clusters/disaster.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { ownFaults, type OwnFault } from './own-faults.ts';
 import css from './story.module.css';
-import { showPicture } from '../../store/frame/show-panel.ts';
 import { ArrowUpRight, Cable, Scissors } from 'lucide-react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { pageLabels } from '../../labels/page.ts';
 import { etcdLabels } from '../../labels/etcd.ts';
 import { uiLabels } from '../../labels/ui.ts';
@@ -41,8 +41,14 @@ export function BreakMenu() {
 const maxDrawn = 5;
 
 /** Draws the control plane nodes above the workers, marking the machines that the fault affects. */
-function FaultPicture({ fault }: { readonly fault: OwnFault }) {
-  const machines = [...usePage().scene.state.machines.values()];
+function FaultPicture({
+  fault,
+  records,
+}: {
+  readonly fault: OwnFault;
+  readonly records: readonly SceneRecord[];
+}) {
+  const machines = records.filter((each) => each.table === 'machine');
   const rowOf = (...roles: readonly string[]) => {
     const row = machines.filter(({ role }) => roles.includes(role));
     const hit = row.findLastIndex(({ name }) => fault.machines.includes(name));
@@ -67,7 +73,18 @@ function BreakList() {
   const page = usePage();
   const say = useSay();
   // Freeze the list while it's open, so that nothing moves under the pointer.
-  const [faults] = useState(() => ownFaults([...page.scene.records()]));
+  const [records, setRecords] = useState(() =>
+    page.run.state.past ? [] : [...page.scene.records()],
+  );
+  useEffect(() => {
+    // The fault will strike in the present, whose leaders and machines may differ from the picture's.
+    if (page.run.state.past)
+      page.errors.catch(
+        page.session.query({ query: 'records' }).then((all) => setRecords([...(all ?? [])])),
+      );
+  }, [page]);
+
+  const faults = ownFaults(records);
   const inject = ({ commands }: OwnFault) => {
     page.view.closeDialog();
     page.errors.catch(injectAll(page, commands));
@@ -75,8 +92,8 @@ function BreakList() {
 
   const drawCut = () => {
     page.view.closeDialog();
-    showPicture(page);
-    page.apps.showPicture('machines');
+    page.view.report({ type: 'actionStarted' });
+    page.view.report({ type: 'pictureChosen', picture: 'machines' });
     page.view.setDrawingCut(true);
   };
 
@@ -93,7 +110,7 @@ function BreakList() {
           <li key={fault.id}>
             <button type="button" onClick={() => inject(fault)} data-own-fault={fault.id}>
               {say(fault.title)}
-              <FaultPicture fault={fault} />
+              <FaultPicture fault={fault} records={records} />
             </button>
           </li>
         ))}
@@ -103,7 +120,7 @@ function BreakList() {
             <Scissors size={18} aria-hidden="true" />
           </button>
         </li>
-        {page.scene.state.faults.size > 0 && (
+        {records.some(({ table }) => table === 'fault') && (
           <li>
             <button type="button" onClick={reconnect}>
               {say(uiLabels['canvas.healAll']())}

@@ -1,8 +1,8 @@
 // Switches a story between the map and the step's close-up, where there is room for only one.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { useSay } from '../../i18n/say.ts';
-import type { StoryPicture } from '../../store/activity/story-store.ts';
-import { usePage } from '../../store/use-page.ts';
+import type { StoryPicture } from '../../store/mirror/story-store.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import css from './story-panel.module.css';
 
 const texts = defineTexts('story.picture', {

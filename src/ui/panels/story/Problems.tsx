@@ -1,13 +1,14 @@
 // The diagnosis in its tab. Each cause is listed once, with the first one expanded and the notes
 // collapsed.
-import type { Problem } from '#scene/diagnosis/problem.ts';
+import type { Problem } from '#scene/judge/diagnosis/problem.ts';
+import { useFirstItems } from '../../design/ShowMore.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { AddedAddOns, AddOnOffer } from '../../pictures/problems/AddOnOffer.tsx';
 import { ProblemNote } from '../../pictures/problems/ProblemNote.tsx';
 import css from '../../pictures/problems/problems.module.css';
 import { texts } from '../../pictures/problems/texts.ts';
-import { useShownHealth, useShownProblems } from '../../store/picture/shown-problems.ts';
-import { defineText } from '#actions/text.ts';
+import { useShownHealth, useShownProblems } from '../../store/hooks/shown-problems.ts';
+import { defineText } from '#text/text.ts';
 import layout from './story.module.css';
 
 const maxProblems = 30;
@@ -22,13 +23,13 @@ export function Problems() {
   const stillWorks = useShownHealth()?.stillWorks;
   const causes = all.filter(({ level }) => level !== 'note');
   const notes = all.filter(({ level }) => level === 'note');
-  const more = ({ length }: readonly Problem[]) =>
-    length > maxProblems && <p>{say(texts.more({ count: length - maxProblems }))}</p>;
+  const [listedCauses, moreCauses] = useFirstItems(causes, maxProblems);
+  const [listedNotes, moreNotes] = useFirstItems(notes, maxProblems);
 
   return (
     <div className={layout.card} data-problems>
       {all.length === 0 && <p className={layout.empty}>{say(none())}</p>}
-      {causes.slice(0, maxProblems).map((problem, index) => (
+      {listedCauses.map((problem, index) => (
         <ProblemNote
           key={keyOf(problem)}
           problem={problem}
@@ -37,16 +38,16 @@ export function Problems() {
           stillWorks={index === 0 && problem.object.includes('//') ? stillWorks : undefined}
         />
       ))}
-      {more(causes)}
+      {moreCauses}
       <AddOnOffer />
       <AddedAddOns />
       {notes.length > 0 && (
         <details className={css.notes} open={causes.length === 0}>
           <summary>{say(texts.notes({ count: notes.length }))}</summary>
-          {notes.slice(0, maxProblems).map((problem, index) => (
+          {listedNotes.map((problem, index) => (
             <ProblemNote key={index} problem={problem} isOpen={false} />
           ))}
-          {more(notes)}
+          {moreNotes}
         </details>
       )}
     </div>

@@ -5,12 +5,12 @@ import type { ShownStory } from '#session/protocol.ts';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { takeOffer } from '../../store/commands/actions.ts';
-import { leaveStory, nextStep, previousStep } from '../../store/activity/story-navigation.ts';
-import { usePage, useStory } from '../../store/use-page.ts';
+import { leaveStory, nextStep, previousStep } from '../../store/commands/story-navigation.ts';
+import { usePage, useStory } from '../../store/hooks/use-page.ts';
 import { withNewSteps } from './progress.ts';
 import { useAutoAdvance } from './use-auto-advance.ts';
 import css from './story-panel.module.css';
-import { beatTitle } from '#scene/story/beats.ts';
+import { beatTitle } from '#scene/tell/story/beats.ts';
 import { pageLabels } from '../../labels/page.ts';
 
 interface ControlsProps {
@@ -32,6 +32,7 @@ export function StoryControls({ told, atEnd }: ControlsProps) {
         label={say(pageLabels['story.back']())}
         disabled={!isAtEnd && story.steps.length < 2}
         onClick={() => previousStep(page)}
+        data-repeats
       >
         <ChevronLeft size={17} />
       </IconButton>

@@ -2,8 +2,8 @@
 // page without one, a panel with controls of its own.
 import { useRef, type ReactNode } from 'react';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { parseRef } from '#scene/view/catalog.ts';
-import type { Story, StoryStep } from '#scene/story/story.ts';
+import { parseRef } from '#scene/model/catalog.ts';
+import type { Story, StoryStep } from '#scene/tell/story/story.ts';
 import type { ShownStory } from '#session/protocol.ts';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { Definition, Marked } from '../../design/Marked.tsx';
@@ -12,15 +12,15 @@ import { span } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
 import { PageCloseUp } from '../../pictures/PageCloseUp.tsx';
 import { AddOnOffer } from '../../pictures/problems/AddOnOffer.tsx';
-import { showStage, tell } from '../../store/activity/story-navigation.ts';
-import { shownStep } from '../../store/activity/story-store.ts';
-import { useApps, usePage, useRun, useStory } from '../../store/use-page.ts';
+import { showStage, tell } from '../../store/commands/story-navigation.ts';
+import { shownStep } from '../../store/mirror/story-store.ts';
+import { usePage, useRun, useStory, useView } from '../../store/hooks/use-page.ts';
 import { StoryControls } from './StoryControls.tsx';
 import { useFadeChanges } from './use-fade-changes.ts';
 import { useFit } from './use-fit.ts';
 import { QuotedSettings } from '../../pictures/problems/QuotedSettings.tsx';
 import css from './story-panel.module.css';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { useIsWide } from '../../design/wide.ts';
 import { pageLabels } from '../../labels/page.ts';
 import { appsLabels } from '../../labels/apps.ts';
@@ -49,7 +49,7 @@ export type PanelSize = 'large' | 'small' | undefined;
 
 /** Undefined while no story is open. */
 export function usePanelSize(): PanelSize {
-  const isSequence = useApps((state) => state.isSequence);
+  const isSequence = useView((state) => state.isSequence);
   const hasCrashed = useRun((run) => run.phase === 'crashed');
   const isOpen = useStory(({ openStory, isComing }) => openStory !== undefined || isComing);
   if (!isOpen || hasCrashed) return undefined;
@@ -258,6 +258,7 @@ function Stages({ count, shown }: StagesProps) {
             label={words(texts.earlier())}
             disabled={shown === 0}
             onClick={() => showStage(page, shown - 1)}
+            data-repeats
           >
             <ChevronLeft size={16} />
           </IconButton>
@@ -267,6 +268,7 @@ function Stages({ count, shown }: StagesProps) {
             disabled={shown === count - 1}
             onClick={() => showStage(page, shown + 1)}
             data-next-stage
+            data-repeats
           >
             <ChevronRight size={16} />
           </IconButton>
@@ -281,7 +283,7 @@ function Tools({ told: { story, isAtEnd } }: { readonly told: ShownStory }) {
   const page = usePage();
   const stage = useStory((state) => state.stage);
   const say = useSay();
-  const isSequence = useApps((state) => state.isSequence);
+  const isSequence = useView((state) => state.isSequence);
   const { objectStories = [], partOf } = story;
   const stageCount = isAtEnd ? 0 : (story.steps.at(-1)?.details?.length ?? 0);
   const objects = () =>
@@ -305,7 +307,7 @@ function Tools({ told: { story, isAtEnd } }: { readonly told: ShownStory }) {
       <Button
         kind="quiet"
         aria-pressed={isSequence}
-        onClick={() => page.apps.showSequence(!isSequence)}
+        onClick={() => page.view.report({ type: 'sequenceChosen', isSequence: !isSequence })}
       >
         {say(appsLabels['sequence.show']())}
       </Button>

@@ -1,9 +1,9 @@
 // Tests the two worker failures of a first visit, on the demo shop.
 import { expect, it } from 'vitest';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
-import { effectsOf } from '#scene/story/effects/effect.ts';
-import { shop } from '../../store/start/first-visit.ts';
-import { SceneStore, type SceneState } from '../../store/picture/scene-store.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
+import { effectsOf } from '#scene/judge/effects/effect.ts';
+import { shop } from '../../clusters/first-visit.ts';
+import { SceneStore, type SceneState } from '../../store/mirror/scene-store.ts';
 import { firstStepOf, harderFailure } from './first-offer.ts';
 import { ownFaults } from './own-faults.ts';
 

@@ -1,14 +1,15 @@
 // What follows the first screen's buttons: the way from its Deployment to visitors, and a harder
 // failure.
-import { defineText } from '#actions/text.ts';
-import { shortMachine } from '#scene/history/names.ts';
-import { lonePods } from '#scene/story/workers.ts';
-import type { Offer } from '#scene/view/offer.ts';
-import { rankScene, type SceneState } from '../../store/picture/scene-store.ts';
-import { parseRef, type Ref } from '#scene/view/catalog.ts';
-import { ranks } from '#scene/view/subject.ts';
-import type { Site } from '#scene/view/sites.ts';
-import { countReady, podVerdict } from '#scene/facts/verdicts.ts';
+import type { Entry } from '#session/protocol.ts';
+import { defineText } from '#text/text.ts';
+import { shortMachine } from '#scene/record/names.ts';
+import { lonePods } from '#scene/tell/story/workers.ts';
+import type { Offer } from '#scene/model/offer.ts';
+import { rankScene, type SceneState } from '../../store/mirror/scene-store.ts';
+import { parseRef, type Ref } from '#scene/model/catalog.ts';
+import { ranks } from '#scene/model/subject.ts';
+import type { Site } from '#scene/model/sites.ts';
+import { countReady, podVerdict } from '#scene/model/facts/verdicts.ts';
 
 export const visitorsWay = defineText(
   'visitors.way',
@@ -83,17 +84,22 @@ export function unvisitedService(scene: SceneState, sites: readonly Site[]): Ref
 }
 
 /** An object's creation time is stored in whole seconds. */
-export const isNewSince = ({ sinceMs }: Site, atMs: number): boolean => sinceMs > atMs - 1000;
+const isNewSince = ({ sinceMs }: Site, atMs: number): boolean => sinceMs > atMs - 1000;
 
-/** The front door of what was applied at a virtual time, or else of the user's app, once it's ready. */
+/** The front door of the app that an entry applied, once it's ready. */
 export function siteToOpen(
   scene: SceneState,
   sites: readonly Site[],
-  appliedMs: number,
+  { applied = [], atMs, end }: Pick<Entry, 'applied' | 'atMs' | 'end'>,
 ): Site | undefined {
   const { rankOf } = rankScene(scene);
-  const own = sites.filter(({ service }) => rankOf(parseRef(service)) <= ranks.own);
-  const site = own.find((each) => isNewSince(each, appliedMs)) ?? own[0];
+  const own = sites.filter(
+    ({ object, service, workloads }) =>
+      rankOf(parseRef(service)) <= ranks.own &&
+      [object, service, ...workloads].some((ref) => applied.includes(ref)),
+  );
+  // After a rejection, what was there before says nothing about this entry.
+  const site = own.find((each) => isNewSince(each, atMs)) ?? (end?.failure ? undefined : own[0]);
 
   return site?.isReady ? site : undefined;
 }

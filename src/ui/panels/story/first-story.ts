@@ -1,11 +1,11 @@
 // The guided tour for a first visit, which applies one Deployment and opens its story.
 import { applyExample } from '../editor/examples.ts';
 import { flyPods } from '../../pictures/fly-pods.ts';
-import { retell } from '../../store/activity/story-navigation.ts';
+import { retell } from '../../store/commands/story-navigation.ts';
 import type { Page } from '../../store/page.ts';
 
 export async function showWhatApplyDoes(page: Page): Promise<void> {
-  flyPods(() => page.apps.showPicture('machines'));
+  flyPods(() => page.view.report({ type: 'pictureChosen', picture: 'machines' }));
 
   // A second apply would change nothing, so reopen the first one's story.
   const earlier = page.run.state.moments.find(
@@ -15,5 +15,5 @@ export async function showWhatApplyDoes(page: Page): Promise<void> {
     ({ kind, name }) => kind === 'Deployment' && name === 'nginx',
   );
   await (earlier !== undefined && exists ? retell(page, earlier.id) : applyExample(page, 'nginx'));
-  page.view.setCard('play');
+  page.view.report({ type: 'clusterOpened' });
 }

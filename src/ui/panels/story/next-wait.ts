@@ -1,9 +1,9 @@
 // The timer that the cluster is waiting for, and what will happen when it ends.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { WaitRecord } from '#scene/history/records.ts';
-import { shortMachine, shortPod } from '#scene/history/names.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { WaitRecord } from '#scene/record/records.ts';
+import { shortMachine, shortPod } from '#scene/record/names.ts';
 import { subjectOf, useWait } from '../../pictures/map/motion/Countdown.tsx';
-import { rankScene, type SceneState } from '../../store/picture/scene-store.ts';
+import { rankScene, type SceneState } from '../../store/mirror/scene-store.ts';
 
 const texts = defineTexts('wait', {
   boot: '{{name}} is booting.',

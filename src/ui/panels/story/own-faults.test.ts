@@ -1,6 +1,6 @@
 // Tests that the story of each fault in the Break menu reaches a conclusion.
 import { expect, test } from 'vitest';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
 import { newRun } from '#session/run/opening.ts';
 import { ownFaults } from './own-faults.ts';
 

@@ -1,10 +1,10 @@
 // The faults that are worth trying on the displayed cluster, based on its machines and leaders.
 import type { Command } from '#actions/command.ts';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
-import { followersOf, leaderOf } from '#scene/story/leaders.ts';
-import { shortMachine } from '#scene/history/names.ts';
-import { busiestWorker } from '#scene/story/workers.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
+import { followersOf, leaderOf } from '#scene/tell/story/leaders.ts';
+import { shortMachine } from '#scene/record/names.ts';
+import { busiestWorker } from '#scene/tell/story/workers.ts';
 
 const texts = defineTexts('fault', {
   worker: 'The worker {{name}} loses power',

@@ -1,5 +1,5 @@
 // What "Power off a worker" and "Power off a master" do.
-import { leaveStory } from '../../store/activity/story-navigation.ts';
+import { returnToPresent } from '../../store/commands/present.ts';
 import { power } from '../../store/commands/actions.ts';
 import type { Page } from '../../store/page.ts';
 
@@ -7,10 +7,7 @@ export async function powerOffNext(page: Page, role: 'worker' | 'master'): Promi
   const { nextToPowerOff } = await import('./own-faults.ts');
 
   // The machine is chosen from the picture, which must first show what the last press did.
-  if (page.story.state.openStory !== undefined) leaveStory(page);
-  page.session.control({ control: 'catch-up' });
-  await page.session.flush();
-  page.presentation.applyPending();
+  await returnToPresent(page);
 
   const machine = nextToPowerOff([...page.scene.records()], role);
   if (machine !== undefined) power(page, machine, false);

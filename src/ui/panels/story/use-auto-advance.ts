@@ -1,8 +1,8 @@
 // While a story plays by itself, moves to the next step once there has been time to read this one.
 import { useEffect } from 'react';
 import { say } from '../../i18n/say.ts';
-import { nextStep } from '../../store/activity/story-navigation.ts';
-import { usePage, useStory } from '../../store/use-page.ts';
+import { nextStep } from '../../store/commands/story-navigation.ts';
+import { usePage, useStory } from '../../store/hooks/use-page.ts';
 import { readingMs } from './reading-time.ts';
 
 export function useAutoAdvance(): void {

@@ -1,11 +1,11 @@
 // The first visit's suggestions, one click each: a Service, its page, visitors, and a failure.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { runFromMenu } from '../../store/commands/actions.ts';
 import { sendVisitors } from '../../store/commands/requests.ts';
 import { powerOffNext } from './power-off-next.ts';
 import type { Page } from '../../store/page.ts';
-import { browserTerminal } from '../../store/terminal/terminal-store.ts';
-import { useLesson, usePage, useScene, useTerminal } from '../../store/use-page.ts';
+import { browserTerminal } from '../../store/mirror/terminal-store.ts';
+import { useLesson, usePage, useScene, useTerminal } from '../../store/hooks/use-page.ts';
 import { firstStepOf, type FirstStep } from './first-offer.ts';
 
 const labels = defineTexts('first-step', {

@@ -1,8 +1,9 @@
 // The input line: the prompt, the input, Tab completions and, on phones, suggestions to tap.
 import { useLayoutEffect, useRef, useState, type SyntheticEvent, type KeyboardEvent } from 'react';
+import { useFirstItems } from '../../design/ShowMore.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { interrupt, stop, typeIn, writeShownFiles } from '../../store/commands/actions.ts';
-import { placeOf, type TerminalId } from '../../store/terminal/terminal-store.ts';
+import { placeOf, type TerminalId } from '../../store/mirror/terminal-store.ts';
 import { KeyRow, type Key } from './KeyRow.tsx';
 import {
   choose,
@@ -17,8 +18,8 @@ import {
 } from './line-editor.ts';
 import { Suggestions, useIsCoarse } from './Suggestions.tsx';
 import { TypedLines } from './typed-lines.ts';
-import { useStoreState } from '../../store/store.ts';
-import { usePage } from '../../store/use-page.ts';
+import { useStoreState } from '../../store/base/store.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { terminalLabels } from './labels.ts';
 import { uiLabels } from '../../labels/ui.ts';
 import css from './terminal.module.css';
@@ -58,6 +59,7 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
   const lines = page.part(TypedLines);
   const line = useStoreState(lines, (all) => all[terminal] ?? emptyLine);
   const [options, setOptions] = useState<Completion | undefined>(undefined);
+  const [listed, more] = useFirstItems(options?.options ?? [], 200);
   const input = useRef<HTMLTextAreaElement>(null);
   const cursor = useRef<number | undefined>(line.text === '' ? undefined : line.cursor);
   const isCoarse = useIsCoarse();
@@ -107,7 +109,7 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
 
   const completeNow = async () => {
     const from = current();
-    // In the past, writing a file would discard what came later.
+    // Writing a file is a command, which would end the look at the past.
     if (!page.run.state.past) writeShownFiles(page, from.text, terminal);
 
     const completion = await ask(from);
@@ -222,7 +224,7 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
       )}
       {options !== undefined && (
         <ul className={css.options} translate="no">
-          {options.options.slice(0, 200).map((option) => (
+          {listed.map((option) => (
             <li key={option.text}>
               <button
                 type="button"
@@ -236,6 +238,7 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
               </button>
             </li>
           ))}
+          {more && <li>{more}</li>}
         </ul>
       )}
       {isCoarse && (

@@ -26,6 +26,7 @@ export function KeyRow({ press }: { readonly press: (key: Key) => void }) {
       role="group"
       aria-label={say(deskLabels['terminal.keys']())}
       onPointerDown={(event) => event.preventDefault()}
+      data-repeats
     >
       {Object.entries(faces).map(([key, face]) => (
         <button key={key} type="button" data-key={key} onClick={() => press(key as Key)}>

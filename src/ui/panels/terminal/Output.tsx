@@ -1,14 +1,14 @@
 // A terminal's lines above the input line.
 import { memo, useMemo } from 'react';
-import { hasColumns, openLine, type TerminalEntry } from '../../store/terminal/terminal-screen.ts';
+import { hasColumns, openLine, type TerminalEntry } from '../../store/mirror/terminal-screen.ts';
 import { AnsiText } from './AnsiText.tsx';
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 import { pictureAt, soughtTexts } from '#lesson/staging.ts';
 import { useSay } from '../../i18n/say.ts';
 import { usePreloadedCloseUps } from '../../pictures/PageCloseUp.tsx';
-import { isWithoutPicture } from '../../store/lesson/lesson-state.ts';
-import { retell } from '../../store/activity/story-navigation.ts';
-import { useLesson, usePage } from '../../store/use-page.ts';
+import { isWithoutPicture } from '../../store/lesson/lesson-store.ts';
+import { retell } from '../../store/commands/story-navigation.ts';
+import { useLesson, usePage } from '../../store/hooks/use-page.ts';
 import css from './terminal.module.css';
 
 const explain = defineText('terminal.explain', 'Explain');

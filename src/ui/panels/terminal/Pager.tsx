@@ -2,7 +2,7 @@
 import { Fragment, useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { hasColumns } from '../../store/terminal/terminal-screen.ts';
+import { hasColumns } from '../../store/mirror/terminal-screen.ts';
 import { AnsiText } from './AnsiText.tsx';
 import { texts } from './texts.ts';
 import css from './terminal.module.css';

@@ -1,13 +1,13 @@
 // One terminal: the output, followed by a real input line (so that Hangul and on-screen keyboards
 // work), or the editor or pager that runs in it.
-import { lazy, useEffect, useRef, type KeyboardEvent, type MouseEvent } from 'react';
-import { shortPod } from '#scene/history/names.ts';
+import { lazy, useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
+import { shortPod } from '#scene/record/names.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { interrupt, typeIn } from '../../store/commands/actions.ts';
-import { showPanel } from '../../store/frame/show-panel.ts';
-import { openLine, type TerminalEntry } from '../../store/terminal/terminal-screen.ts';
-import { placeOf, promptOf, type TerminalId } from '../../store/terminal/terminal-store.ts';
+import { TypeAhead } from '../../store/commands/type-ahead.ts';
+import { openLine, type TerminalEntry } from '../../store/mirror/terminal-screen.ts';
+import { placeOf, promptOf, type TerminalId } from '../../store/mirror/terminal-store.ts';
 import { openSite } from '../../store/commands/browser-requests.ts';
 import { CommandLine } from './CommandLine.tsx';
 import { Fetcher } from './fetch-addresses.ts';
@@ -15,24 +15,29 @@ import { FirstSteps } from './FirstSteps.tsx';
 import { nameAround } from './line-editor.ts';
 import { Output } from './Output.tsx';
 import { Pager } from './Pager.tsx';
+import { PastedHint } from './PastedHint.tsx';
 import { texts } from './texts.ts';
 import { useFollow } from './use-follow.ts';
-import { useStoreState } from '../../store/store.ts';
+import { useStoreState } from '../../store/base/store.ts';
 import type { Page } from '../../store/page.ts';
-import { useLesson, useTerminal, usePage, useScene } from '../../store/use-page.ts';
+import { useLesson, useTerminal, usePage, useScene } from '../../store/hooks/use-page.ts';
 import { Part } from '../../design/Part.tsx';
 import { uiLabels } from '../../labels/ui.ts';
 import { deskLabels } from '../../labels/desk.ts';
+import { focusTerminal } from '../../store/commands/show-panel.ts';
 import css from './terminal.module.css';
 
 const TextEditor = lazy(() => import('./TextEditor.tsx'));
 
 /** Sends lines to the shell. While a command runs, they become its input or the next commands. */
 async function submit(page: Page, id: TerminalId, text: string): Promise<void> {
-  const { busy, prompts } = page.terminal.state;
   // The map must agree with what the command prints. A pasted block plays as one change.
   if (text.trim() !== '' && !text.includes('\n')) page.session.control({ control: 'typing' });
 
+  const turn = id === 'laptop' ? page.part(TypeAhead).turnOf(text) : undefined;
+  if (turn !== undefined) await turn;
+
+  const { busy, prompts } = page.terminal.state;
   if (busy[id] === true) return typeIn(page, id, `${text}\n`);
   if (text.trim() === '' && prompts[id] !== '> ') return;
   page.terminal.setBusy(id, true);
@@ -83,7 +88,7 @@ export function Screen(props: Props) {
   const wasCovered = useRef(false);
   // Return focus to the shell when the editor or pager closes.
   useEffect(() => {
-    if (wasCovered.current && !isCovered) showPanel(page, 'terminal');
+    if (wasCovered.current && !isCovered) focusTerminal(page);
     wasCovered.current = isCovered;
   }, [page, isCovered]);
 
@@ -114,9 +119,16 @@ function Shell({ id, isActive }: Props) {
   const isInLesson = useLesson((state) => state.phase !== 'list');
   const isNode = useScene((scene) => scene.machines.get(machine)?.role !== 'client');
   const { box, onScroll, resume } = useFollow(entries === undefined);
+  const [entered, setEntered] = useState('');
   const send = (text: string) => {
+    setEntered(prompt === '> ' ? `${entered}\n${text}` : text);
     resume();
     page.errors.catch(submit(page, id, text));
+  };
+
+  const leaveHint = () => {
+    setEntered('');
+    if (box.current !== null) focusLine(box.current);
   };
 
   return (
@@ -143,6 +155,7 @@ function Shell({ id, isActive }: Props) {
       </div>
       <div className={css.below}>
         <FullName output={entries?.at(-1)?.text ?? ''} />
+        <PastedHint id={id} entered={entered} onTaken={leaveHint} />
         {isBusy && !isNode && <ForwardedPorts entries={entries ?? []} />}
         <AwaitedFile id={id} />
         <CommandLine
@@ -175,7 +188,7 @@ function AwaitedFile({ id }: { readonly id: TerminalId }) {
   const { host, answer: settle } = fetching.question;
   const answer = (isAllowed: boolean) => {
     settle(isAllowed);
-    showPanel(page, 'terminal');
+    focusTerminal(page);
   };
 
   return (

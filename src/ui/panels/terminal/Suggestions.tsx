@@ -3,9 +3,10 @@
 import { useEffect, useState } from 'react';
 import { useSay } from '../../i18n/say.ts';
 import { choose, type Completion, type Line, lineOf } from './line-editor.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { useMediaQuery } from '../../design/media.ts';
 import { terminalLabels } from './labels.ts';
+import { useFirstItems } from '../../design/ShowMore.tsx';
 import css from './terminal.module.css';
 
 /** Whether the primary pointer is touch. */
@@ -78,6 +79,8 @@ export function Suggestions({ line, isBusy, ask, onLine, onInterrupt }: Props) {
   }, [page, text]);
 
   const completion = text !== '' && offered?.text === text ? offered.completion : undefined;
+  const sorted = completion?.options.toSorted((a, b) => rank(a.text) - rank(b.text)) ?? [];
+  const [options, more] = useFirstItems(sorted, 24);
   // A tap must not steal focus, so that the keyboard stays open.
   const keep = (event: React.PointerEvent) => event.preventDefault();
   return (
@@ -99,18 +102,17 @@ export function Suggestions({ line, isBusy, ask, onLine, onInterrupt }: Props) {
               {start.trim()}
             </button>
           ))
-        : completion?.options
-            .toSorted((a, b) => rank(a.text) - rank(b.text))
-            .slice(0, 24)
-            .map((option) => (
-              <button
-                key={option.text}
-                type="button"
-                onClick={() => onLine(choose(line, completion, option.text))}
-              >
-                {option.text}
-              </button>
-            ))}
+        : completion &&
+          options.map((option) => (
+            <button
+              key={option.text}
+              type="button"
+              onClick={() => onLine(choose(line, completion, option.text))}
+            >
+              {option.text}
+            </button>
+          ))}
+      {more}
     </div>
   );
 }

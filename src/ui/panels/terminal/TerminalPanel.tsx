@@ -6,20 +6,18 @@ import { IconButton } from '../../design/Button.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { TabStrip } from '../../design/TabStrip.tsx';
 import { stop } from '../../store/commands/actions.ts';
-import { showPanel } from '../../store/frame/show-panel.ts';
-import type { TerminalId } from '../../store/terminal/terminal-store.ts';
+import type { TerminalId } from '../../store/mirror/terminal-store.ts';
 import { guardAgainstLeaving } from './leave-guard.ts';
 import { Screen } from './Screen.tsx';
 import type { Page } from '../../store/page.ts';
-import { useTerminal, usePage } from '../../store/use-page.ts';
+import { useTerminal, usePage } from '../../store/hooks/use-page.ts';
 import { tabHint, useTabKey } from '../../design/use-tab-key.ts';
 import { useSay } from '../../i18n/say.ts';
 import { deskLabels } from '../../labels/desk.ts';
+import { focusTerminal } from '../../store/commands/show-panel.ts';
 import css from './terminal.module.css';
 
 /** In a large cluster, machines that aren't in the menu can be reached with `ssh`. */
-const maxMachines = 30;
-
 function machinesToLogIn(page: Page): readonly string[] {
   return (
     [...page.scene.state.machines.values()]
@@ -29,7 +27,6 @@ function machinesToLogIn(page: Page): readonly string[] {
       )
       // Providers don't allow logins to their control plane nodes.
       .filter(({ role, provider }) => role !== 'master' || provider === undefined)
-      .slice(0, maxMachines)
       .map(({ name }) => name)
   );
 }
@@ -42,7 +39,7 @@ function close(page: Page, id: TerminalId): void {
 /** Changes the tabs, and then focuses the active terminal. */
 function andFocus(page: Page, change: () => void): void {
   change();
-  requestAnimationFrame(() => showPanel(page, 'terminal'));
+  requestAnimationFrame(() => focusTerminal(page));
 }
 
 export function TerminalButtons() {

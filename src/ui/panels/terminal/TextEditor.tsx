@@ -5,12 +5,12 @@ import { EditorView } from '@codemirror/view';
 import { useSay } from '../../i18n/say.ts';
 import { Button } from '../../design/Button.tsx';
 import { stepEditor } from '../../store/commands/actions.ts';
-import { draftPathOf } from '../../store/files/drafts.ts';
-import type { OpenEdit } from '../../store/terminal/terminal-store.ts';
+import { draftPathOf } from '../../store/files/draft-store.ts';
+import type { OpenEdit } from '../../store/mirror/terminal-store.ts';
 import { editorKeys, nanoAsks, type EditorOperations, type Reply } from './editor-keys.ts';
 import { KeyRow, type Key } from './KeyRow.tsx';
 import { useIsCoarse } from './Suggestions.tsx';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { deskLabels } from '../../labels/desk.ts';
 import css from './terminal.module.css';
 

@@ -18,7 +18,7 @@ import {
 } from '@codemirror/view';
 import { CodeMirror, type ExParams, getCM, Vim, vim } from '@replit/codemirror-vim';
 import type { OtherFile } from '#actions/command.ts';
-import { notSimulated } from '#api/limits/not-simulated.ts';
+import { notSimulated } from '#lib/not-simulated.ts';
 import type { TerminalOutput } from '#session/protocol.ts';
 
 export type Reply = NonNullable<TerminalOutput['reply']>;

@@ -1,11 +1,11 @@
 // Fetches a URL from the real internet when a terminal's shell requests it. The file becomes an
 // input to the run, so a replay needs no network (decision 17).
-import { ByteTextDecoder } from '#api/meta/byte-text.ts';
+import { ByteTextDecoder } from '#lib/byte-text.ts';
 import { say } from '../../i18n/say.ts';
 import { answerFetch, runLine } from '../../store/commands/actions.ts';
 import type { Page } from '../../store/page.ts';
-import { Store } from '../../store/store.ts';
-import type { TerminalId } from '../../store/terminal/terminal-store.ts';
+import { Store } from '../../store/base/store.ts';
+import type { TerminalId } from '../../store/mirror/terminal-store.ts';
 import { sourceOf } from './addresses.ts';
 import { ownManifestFor } from './release-files.ts';
 import { deskLabels } from '../../labels/desk.ts';
@@ -88,8 +88,7 @@ export class Fetcher extends Store<Readonly<Record<TerminalId, Fetching | undefi
     if (this.beforeLine !== undefined) await this.beforeLine(text, id);
 
     const accepted = await runLine(page, text, id, mayFetch ? { mayFetch } : {});
-    // Store the text only after `runLine`, because a command entered in the past starts a new run,
-    // which clears `entered`.
+    // Store the text only after `runLine`, which may wait for a new run that clears `entered`.
     if (mayFetch) this.entered.set(id, named);
     else this.entered.delete(id);
     return accepted !== undefined;

@@ -1,5 +1,5 @@
 // The labels of the terminal's first steps and its editor.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const terminalLabels = defineTexts('terminal:', {
   suggestions: 'Suggestions',

@@ -1,5 +1,5 @@
 // The UI text for the pager, and for a command that is waiting for a download.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const texts = defineTexts('terminal', {
   pager: 'Pager',

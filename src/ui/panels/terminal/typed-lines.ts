@@ -1,17 +1,10 @@
 // The half-typed line of each terminal. It survives closing the panel and reloading.
 import type { Page } from '../../store/page.ts';
-import { Store } from '../../store/store.ts';
-import type { TerminalId } from '../../store/terminal/terminal-store.ts';
+import { Store } from '../../store/base/store.ts';
+import type { TerminalId } from '../../store/mirror/terminal-store.ts';
 import { lineOf, type Line } from './line-editor.ts';
-
-const storageKey = 'terrarium.lines';
-
-function readLines(page: Page): Readonly<Record<TerminalId, Line>> {
-  const stored = Object.entries(page.tab.readJson(storageKey) ?? {});
-  return Object.fromEntries(
-    stored.flatMap(([id, text]) => (typeof text === 'string' ? [[id, lineOf(text)]] : [])),
-  );
-}
+import { stored } from '../../storage/registry.ts';
+import { mapValues } from '../../storage/kind.ts';
 
 /** `page.part(TypedLines)`. */
 export class TypedLines extends Store<Readonly<Record<TerminalId, Line>>> {
@@ -20,15 +13,13 @@ export class TypedLines extends Store<Readonly<Record<TerminalId, Line>>> {
   private moving: TerminalId | undefined;
 
   constructor(page: Page) {
-    super(readLines(page));
+    super(mapValues(page.storage.read(stored.typedLines), (text) => lineOf(text)));
     this.page = page;
   }
 
   set(id: TerminalId, line: Line): void {
     this.setState({ [id]: line });
-
-    const texts = Object.entries(this.state).map(([each, { text }]) => [each, text]);
-    this.page.tab.write(storageKey, JSON.stringify(Object.fromEntries(texts)));
+    this.page.storage.update(stored.typedLines, (texts) => ({ ...texts, [id]: line.text }));
   }
 
   /**

@@ -2,8 +2,8 @@
 // for what it uses.
 import { use } from 'react';
 import { Check, X } from 'lucide-react';
-import { parseRef } from '#scene/view/catalog.ts';
-import type { Card, PolicyBoundary, Pill, PodSet } from '#scene/apps/graph.ts';
+import { parseRef } from '#scene/model/catalog.ts';
+import type { Card, PolicyBoundary, Pill, PodSet } from '#scene/model/apps/graph.ts';
 import { useSay } from '../../i18n/say.ts';
 import { KindIcon } from './KindIcon.tsx';
 import { MarksContext, refsOn, useMarked } from './marks.ts';
@@ -28,7 +28,7 @@ import {
   setWords,
   toneOf,
 } from './words.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { appsLabels } from '../../labels/apps.ts';
 import { colored } from '../../design/colored.ts';
 import css from './apps.module.css';

@@ -1,11 +1,11 @@
 // Draws a namespace as a frame with its quota and, at the bottom, its unused objects. When
 // collapsed, it's one line showing its health.
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import type { Space } from '#scene/apps/graph.ts';
+import type { Space } from '#scene/model/apps/graph.ts';
 import { useSay } from '../../i18n/say.ts';
 import { runLine, traffic } from '../../store/commands/actions.ts';
 import type { Page } from '../../store/page.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { spaceWords, type Frame } from './layout.ts';
 import { useMarked } from './marks.ts';
 import { ChipView } from './pieces.tsx';

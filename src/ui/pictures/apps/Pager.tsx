@@ -1,8 +1,8 @@
 // On a phone, the picture shows one workload. This component selects it and links to the others.
 import { useMemo, useState } from 'react';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import type { Ref } from '#scene/view/catalog.ts';
-import type { Space } from '#scene/apps/graph.ts';
+import type { Ref } from '#scene/model/catalog.ts';
+import type { Space } from '#scene/model/apps/graph.ts';
 import { useSay } from '../../i18n/say.ts';
 import { IconButton } from '../../design/Button.tsx';
 import { refsOn, type Marks } from './marks.ts';
@@ -33,7 +33,7 @@ export function Pager({ order, focus, turnTo }: ReturnType<typeof useFocus>) {
   const at = order.findIndex((each) => each === focus);
   const turnBy = (step: number) => turnTo(order.at((at + step) % order.length)?.card.ref);
   return (
-    <div className={css.pager}>
+    <div className={css.pager} data-repeats>
       <IconButton label={say(appsLabels.previous())} onClick={() => turnBy(-1)}>
         <ChevronLeft size={18} />
       </IconButton>

@@ -1,12 +1,12 @@
 // Says that an app's calls aren't in its manifests, and offers to add one.
 import { useShallow } from 'zustand/shallow';
-import { defineTexts } from '#actions/text.ts';
-import type { Card } from '#scene/apps/graph.ts';
-import { shortList } from '#scene/history/names.ts';
+import { defineTexts } from '#text/text.ts';
+import type { Card } from '#scene/model/apps/graph.ts';
+import { shortList } from '#scene/record/names.ts';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { hasStandIn, type SceneState } from '../../store/picture/scene-store.ts';
-import { useApps, useLesson, usePage, useScene } from '../../store/use-page.ts';
+import { hasStandIn, type SceneState } from '../../store/mirror/scene-store.ts';
+import { useApps, useLesson, usePage, useScene } from '../../store/hooks/use-page.ts';
 import { callsMenu } from './calls.ts';
 import { findIslands } from './islands.ts';
 import css from './unknown-calls.module.css';

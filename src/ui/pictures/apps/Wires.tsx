@@ -1,15 +1,15 @@
 // The connections, their labels, and the dots that move along them. A connection's thickness and
 // number of dots increase with its request rate.
 import { memo, use, useEffect, useRef } from 'react';
-import type { Dropped, Wire } from '#scene/apps/graph.ts';
-import type { Rate } from '#scene/view/observations.ts';
+import type { Dropped, Wire } from '#scene/model/apps/graph.ts';
+import type { Rate } from '#scene/model/observations.ts';
 import type { AppsLayout, PlacedWire } from './layout.ts';
 import { MarksContext, refsOn } from './marks.ts';
 import { pathOf } from './place-graph.ts';
 import { fenceGap } from './shapes.ts';
 import { strandsOf, type Strand } from './strands.ts';
 import { prefersReducedMotion } from '../../design/media.ts';
-import { useApps, useRun } from '../../store/use-page.ts';
+import { useApps, useRun } from '../../store/hooks/use-page.ts';
 import css from './apps.module.css';
 
 const mostDots = 90;

@@ -1,5 +1,5 @@
 // A menu for adding and removing a workload's calls.
-import { parseRef, type Ref } from '#scene/view/catalog.ts';
+import { parseRef, type Ref } from '#scene/model/catalog.ts';
 import { say } from '../../i18n/say.ts';
 import type { MenuItem } from '../../design/Menu.tsx';
 import { runFromMenu } from '../../store/commands/actions.ts';

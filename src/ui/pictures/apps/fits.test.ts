@@ -1,6 +1,6 @@
 // Tests that a large application fits on a small screen.
 import { expect, it } from 'vitest';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
 import { layOutApps } from './layout.ts';
 import { type } from './testing/tidy-layout.ts';
 

@@ -1,6 +1,6 @@
 // Finds the Services that nothing is known to call. An app may have their names in its code, which
 // a stand-in can't know.
-import type { Card, Space } from '#scene/apps/graph.ts';
+import type { Card, Space } from '#scene/model/apps/graph.ts';
 
 /** Each Service with no line to the rest of its namespace, with the stand-ins that might call it. */
 export function findIslands({ nodes, wires }: Space, isStandIn: (card: Card) => boolean) {

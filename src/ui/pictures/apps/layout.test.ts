@@ -1,8 +1,8 @@
 // Tests that running applications are laid out without overlaps, and that no connection crosses a
 // card.
 import { expect, it } from 'vitest';
-import { deriveGraph } from '#scene/apps/derive-graph.ts';
-import { applicationIn } from '#scene/apps/testing/situations.ts';
+import { deriveGraph } from '#scene/draw/apps/derive-graph.ts';
+import { applicationIn } from '#scene/draw/apps/testing/situations.ts';
 import { layOutApps } from './layout.ts';
 import { expectTidyLayout, type } from './testing/tidy-layout.ts';
 import { placeGraph } from './place-graph.ts';

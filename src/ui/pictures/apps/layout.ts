@@ -9,9 +9,9 @@
 // Invariants: the layout depends on the objects' specs and not on their pods, so cards don't move
 // when pods come and go. A namespace that the user opened or collapsed stays so. If even the
 // tightest layout doesn't fit, the result is larger than `room`. Sizes are in pixels.
-import { memoize } from '#api/meta/memoize.ts';
-import type { Ref } from '#scene/view/catalog.ts';
-import type { AppNode, Card, Pill, Space, Wire } from '#scene/apps/graph.ts';
+import { memoize } from '#lib/memoize.ts';
+import type { Ref } from '#scene/model/catalog.ts';
+import type { AppNode, Card, Pill, Space, Wire } from '#scene/model/apps/graph.ts';
 import type { Size } from '../../design/size.ts';
 import {
   placeGraph,

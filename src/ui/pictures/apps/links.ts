@@ -1,6 +1,6 @@
 // Describes a node's connections as text, for the inspector and screen readers.
-import { parseRef, type Ref } from '#scene/view/catalog.ts';
-import type { AppGraph, Wire } from '#scene/apps/graph.ts';
+import { parseRef, type Ref } from '#scene/model/catalog.ts';
+import type { AppGraph, Wire } from '#scene/model/apps/graph.ts';
 import type { Say } from '../../i18n/say.ts';
 import { appsLabels } from '../../labels/apps.ts';
 

@@ -1,12 +1,12 @@
 // The state of each drawn object: selected, highlighted or dimmed by a story, or affected by a
 // problem.
 import { createContext, use, useMemo } from 'react';
-import type { Ref } from '#scene/view/catalog.ts';
-import type { Card, Drawn } from '#scene/apps/graph.ts';
-import type { Problem } from '#scene/diagnosis/problem.ts';
-import { objectElementId } from '#scene/story/story.ts';
-import { useShownProblems } from '../../store/picture/shown-problems.ts';
-import { useStory, useView, useApps } from '../../store/use-page.ts';
+import type { Ref } from '#scene/model/catalog.ts';
+import type { Card, Drawn } from '#scene/model/apps/graph.ts';
+import type { Problem } from '#scene/judge/diagnosis/problem.ts';
+import { objectElementId } from '#scene/tell/story/story.ts';
+import { useShownProblems } from '../../store/hooks/shown-problems.ts';
+import { useStory, useView, useApps } from '../../store/hooks/use-page.ts';
 
 export interface Marks {
   /**

@@ -1,7 +1,7 @@
 // On a phone, the picture shows one workload and its neighbors, with its callers above and what it
 // calls below.
-import type { Ref } from '#scene/view/catalog.ts';
-import type { AppNode, Card, Space } from '#scene/apps/graph.ts';
+import type { Ref } from '#scene/model/catalog.ts';
+import type { AppNode, Card, Space } from '#scene/model/apps/graph.ts';
 
 const mostCallees = 6;
 /** Callers share one row. */

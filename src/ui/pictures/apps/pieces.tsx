@@ -1,18 +1,18 @@
 // The picture's small elements: pills, chips and pods.
 import { Check, X } from 'lucide-react';
 import { useShallow } from 'zustand/shallow';
-import type { Ref } from '#scene/view/catalog.ts';
-import type { Card, Chip, Pill, PodMark, PodSet } from '#scene/apps/graph.ts';
+import type { Ref } from '#scene/model/catalog.ts';
+import type { Card, Chip, Pill, PodMark, PodSet } from '#scene/model/apps/graph.ts';
 import { useSay } from '../../i18n/say.ts';
 import { KindIcon } from './KindIcon.tsx';
 import { describeLinks } from './links.ts';
 import { useMarked } from './marks.ts';
 import { tile } from './shapes.ts';
 import { chipWord, pillWords, podEnding, podWord } from './words.ts';
-import { useApps, usePage, useScene } from '../../store/use-page.ts';
-import { failedPercent, recentStatus } from '#scene/diagnosis/visitors.ts';
+import { useApps, usePage, useScene } from '../../store/hooks/use-page.ts';
+import { failedPercent, recentStatus } from '#scene/judge/diagnosis/visitors.ts';
 import { appsLabels } from '../../labels/apps.ts';
-import { podVerdict } from '#scene/facts/verdicts.ts';
+import { podVerdict } from '#scene/model/facts/verdicts.ts';
 import css from './apps.module.css';
 
 /**
@@ -119,7 +119,10 @@ export function PodView({ pod, card, set, tileWidth, style }: PodProps) {
       )}
       onDoubleClick={() =>
         page.can.showInternals &&
-        page.apps.showCloseUp({ name: 'life', pod: pod.ref.replace('Pod/', '') })
+        page.view.report({
+          type: 'closeUpChosen',
+          subject: { name: 'life', pod: pod.ref.replace('Pod/', '') },
+        })
       }
     >
       {tileWidth !== undefined && <b>{podEnding(pod, card) || 'Pod'}</b>}

@@ -1,6 +1,6 @@
 // The sizes of cards and pills, and the positions of a card's contents. A card's size depends on
 // its spec, never on its pods.
-import type { Card, Chip, Pill, PodMark, PodSet } from '#scene/apps/graph.ts';
+import type { Card, Chip, Pill, PodMark, PodSet } from '#scene/model/apps/graph.ts';
 import type { Size } from '../../design/size.ts';
 import type { Measure } from '../measure.ts';
 import { badgeWord, chipWord, dataWords, pillWords, visitorWord } from './words.ts';

@@ -1,5 +1,5 @@
 // The lines that are drawn for a connection.
-import { wireId, type Wire } from '#scene/apps/graph.ts';
+import { wireId, type Wire } from '#scene/model/apps/graph.ts';
 import type { PlacedWire } from './layout.ts';
 import { refsOn } from './marks.ts';
 import type { Point } from './place-graph.ts';

@@ -1,8 +1,8 @@
 // Tracks the reader's view of the application, and moves it to the highlighted or selected objects.
 import { useState } from 'react';
 import type { Viewport } from '@xyflow/react';
-import type { Ref } from '#scene/view/catalog.ts';
-import { useLesson } from '../../store/use-page.ts';
+import type { Ref } from '#scene/model/catalog.ts';
+import { useLesson } from '../../store/hooks/use-page.ts';
 import { boundsOf, isInView, restingView, restingZoom, reveal, zoomToFit } from './camera.ts';
 import type { AppsLayout, PlacedNode } from './layout.ts';
 import { refsOn, type Marks } from './marks.ts';

@@ -1,7 +1,7 @@
 // Tests the text on a pod's tile and on a card's Service.
 import { expect, it } from 'vitest';
-import type { Card, Pill } from '#scene/apps/graph.ts';
-import { say as sayIn } from '#scene/story/testing/words.ts';
+import type { Card, Pill } from '#scene/model/apps/graph.ts';
+import { say as sayIn } from '#scene/tell/story/testing/words.ts';
 import { type } from './testing/tidy-layout.ts';
 import { badgeWord, healthWords, podWord } from './words.ts';
 

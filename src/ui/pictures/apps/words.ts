@@ -8,8 +8,8 @@ import type {
   Pill,
   PodMark,
   PodSet,
-} from '#scene/apps/graph.ts';
-import { shortMachine } from '#scene/history/names.ts';
+} from '#scene/model/apps/graph.ts';
+import { shortMachine } from '#scene/record/names.ts';
 import { appsLabels } from '../../labels/apps.ts';
 import type { Say } from '../../i18n/say.ts';
 

@@ -1,5 +1,5 @@
 // Draws lines of a manifest or a command with their notes, above what the command printed.
-import type { AnnotatedModel } from '#scene/closeups/annotated.ts';
+import type { AnnotatedModel } from '#scene/model/closeups/annotated.ts';
 import { Definition } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { Breakable, commonTexts, ObjectName } from './parts.tsx';

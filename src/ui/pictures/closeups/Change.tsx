@@ -1,6 +1,6 @@
 // Draws one write: its author, the changed lines, and the object's relationships before and after.
-import { defineTexts } from '#actions/text.ts';
-import type { ChangeModel } from '#scene/closeups/change.ts';
+import { defineTexts } from '#text/text.ts';
+import type { ChangeModel } from '#scene/model/closeups/change.ts';
 import { useSay } from '../../i18n/say.ts';
 import { Arrow, Breakable, commonTexts, ObjectName } from './parts.tsx';
 import css from './change.module.css';

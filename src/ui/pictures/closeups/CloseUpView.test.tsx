@@ -1,7 +1,7 @@
 // Renders handwritten models, and checks values and `data-` attributes. Layout needs a real
 // browser, so e2e/close-ups.spec.ts checks that.
 import { describe, expect, it } from 'vitest';
-import type { CloseUp } from '#scene/closeups/close-up.ts';
+import type { CloseUp } from '#scene/model/closeups/close-up.ts';
 import type { CloseUpHost } from './context.ts';
 import { documentOf, listOf, tile as pod, type Model } from './testing/outline.tsx';
 

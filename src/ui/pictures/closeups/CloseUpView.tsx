@@ -1,7 +1,7 @@
 // Draws the model of any close-up (decision 23).
 import { use, type ComponentType } from 'react';
 import { domAnimation, LazyMotion, MotionConfig } from 'motion/react';
-import type { CloseUp, OverviewModel } from '#scene/closeups/close-up.ts';
+import type { CloseUp, OverviewModel } from '#scene/model/closeups/close-up.ts';
 import { Annotated } from './Annotated.tsx';
 import { Choice } from './control-plane/Choice.tsx';
 import { Clocks } from './workloads/Clocks.tsx';

@@ -1,12 +1,12 @@
 // Draws what is stored where: the copies of an image, and those of etcd's data.
 import { Fragment } from 'react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type {
   BackupsModel,
   EtcdContents,
   SnapshotFile,
-} from '#scene/closeups/control-plane/backups.ts';
-import type { ImagePlace, ImagesModel } from '#scene/closeups/workloads/images.ts';
+} from '#scene/model/closeups/control-plane/backups.ts';
+import type { ImagePlace, ImagesModel } from '#scene/model/closeups/workloads/images.ts';
 import { useSay } from '../../i18n/say.ts';
 import { Arrow, Breakable, commonTexts, More, Place } from './parts.tsx';
 import css from './copies.module.css';

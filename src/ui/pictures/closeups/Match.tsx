@@ -1,6 +1,6 @@
 // Draws a rule, and below it each candidate with the deciding field.
-import { defineTexts } from '#actions/text.ts';
-import type { Candidate, MatchModel } from '#scene/closeups/match/table.ts';
+import { defineTexts } from '#text/text.ts';
+import type { Candidate, MatchModel } from '#scene/model/closeups/match/table.ts';
 import { useSay } from '../../i18n/say.ts';
 import { Breakable, commonTexts, Mark, ObjectName, PodChip, Values } from './parts.tsx';
 import css from './match.module.css';

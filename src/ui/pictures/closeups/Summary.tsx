@@ -1,7 +1,7 @@
 // Draws the end of a story: the tree of causes and the open problems.
 import { use, useState, type CSSProperties } from 'react';
-import { defineTexts } from '#actions/text.ts';
-import type { SummaryModel, SummaryRow } from '#scene/closeups/summary.ts';
+import { defineTexts } from '#text/text.ts';
+import type { SummaryModel, SummaryRow } from '#scene/model/closeups/summary.ts';
 import { Definition, Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { HostContext } from './context.ts';

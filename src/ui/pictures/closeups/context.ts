@@ -1,7 +1,7 @@
 // The colors and click handlers that a close-up gets from its host. Close-ups don't use any store,
 // so that a figure in an article can draw them without the page.
 import { createContext, type ComponentType } from 'react';
-import type { PodTile } from '#scene/closeups/pod-tile.ts';
+import type { PodTile } from '#scene/model/closeups/pod-tile.ts';
 
 export interface CloseUpHost {
   /** The election, the Lease and the clocks then leave out details, to fit in about 40 by 16 em. */

@@ -1,6 +1,6 @@
 // What the close-ups of objects and requests show, for handwritten models.
 import { describe, expect, it } from 'vitest';
-import { verbatim } from '#actions/text.ts';
+import { verbatim } from '#text/text.ts';
 import { documentOf, listOf, outline, tile, type Model } from './testing/outline.tsx';
 
 describe('access', () => {
@@ -637,7 +637,7 @@ describe('service', () => {
   it('follows each pod to the EndpointSlice and the rules', () =>
     expect(outline(model)).toMatchInlineSnapshot(`
       "front Service selects [on] app=web
-      front.shop.svc → 10.96.0.9 port 80 → pod port 8080 port 443 → pod port 8443 behind the Ingress site and api
+      front.shop.svc → 10.96.0.9 port 80 → pod port 8080 port 443 → pod port 8443 and 1 more behind the Ingress site and api
       Pods
       EndpointSlice by a controller
       Rules by kube-proxy, on 3 of 4 nodes

@@ -2,8 +2,8 @@
 import { use, type CSSProperties, type ReactNode } from 'react';
 import { Power } from 'lucide-react';
 import * as m from 'motion/react-m';
-import { defineTexts } from '#actions/text.ts';
-import type { PodTile } from '#scene/closeups/pod-tile.ts';
+import { defineTexts } from '#text/text.ts';
+import type { PodTile } from '#scene/model/closeups/pod-tile.ts';
 import { useSay } from '../../i18n/say.ts';
 import { HostContext } from './context.ts';
 import { colored } from '../../design/colored.ts';

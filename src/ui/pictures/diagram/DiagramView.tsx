@@ -1,7 +1,7 @@
-// Draws the picture of an overview (`scene/overview/`), block by block.
+// Draws the picture of an overview (`scene/draw/overview/`), block by block.
 import { Fragment, type ComponentType } from 'react';
 import { domAnimation, LazyMotion, MotionConfig } from 'motion/react';
-import type { Block, BlockOf, Diagram } from '#scene/overview/model.ts';
+import type { Block, BlockOf, Diagram } from '#scene/draw/overview/model.ts';
 import { Breakable, commonTexts, Mark, percent, Ring } from '../closeups/parts.tsx';
 import { BoxView, Curves, Line, useColor, useWords } from './boxes.tsx';
 import parts from '../closeups/parts.module.css';

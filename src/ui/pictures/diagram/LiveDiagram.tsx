@@ -1,12 +1,12 @@
 // A component's picture from Details, on its own and under its name. A lesson's step can show it.
-import { findSentence, verbatim } from '#actions/text.ts';
-import { useAnswer } from '../../store/connection/use-answer.ts';
-import { useScene } from '../../store/use-page.ts';
-import { shortMachine } from '#scene/history/names.ts';
+import { findSentence, verbatim } from '#text/text.ts';
+import { useAnswer } from '../../store/hooks/use-answer.ts';
+import { useScene } from '../../store/hooks/use-page.ts';
+import { shortMachine } from '#scene/record/names.ts';
 import { useSay } from '../../i18n/say.ts';
-import { parseElementId } from '../../store/frame/view-store.ts';
 import { DiagramView } from './DiagramView.tsx';
 import { uiLabels } from '../../labels/ui.ts';
+import { parseElementId } from '../../store/workspace/element-id.ts';
 import parts from '../closeups/parts.module.css';
 import css from './diagram.module.css';
 

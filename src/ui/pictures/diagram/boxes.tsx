@@ -1,13 +1,13 @@
 // The parts that all blocks of a diagram share: words, boxes, and the lines between them.
 import type { CSSProperties } from 'react';
-import type { Box, Spoke, Words } from '#scene/overview/model.ts';
+import type { Box, Spoke, Words } from '#scene/draw/overview/model.ts';
 import { useSay } from '../../i18n/say.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import { Breakable, Pressable } from '../closeups/parts.tsx';
 import { isOld, ownerColor } from '../map/machines/looks.ts';
 import { colored } from '../../design/colored.ts';
 import { hasPictogram, Pictogram } from '../../design/pictograms.tsx';
-import { podVerdict } from '#scene/facts/verdicts.ts';
+import { podVerdict } from '#scene/model/facts/verdicts.ts';
 import css from './diagram.module.css';
 
 export function useWords(): (words: Words | undefined) => string {

@@ -46,59 +46,40 @@ async function* stillsOf(film: Film, onFrame?: (share: number) => void): AsyncIt
   }
 }
 
-/**
- * `packed` is the run to embed in the file. A PNG has two pixels for each CSS pixel. For a GIF,
- * `onFrame` gets the share of the frames that are done, and may throw to cancel.
- */
+interface EncodeOptions {
+  /** The text of a link, for a file that reopens its run. Without it, the file has only the picture. */
+  readonly run?: string | undefined;
+  /** For a GIF, it gets the share of the frames that are done, and may throw to cancel. */
+  readonly onFrame?: (share: number) => void;
+}
+
+/** A PNG has two pixels for each CSS pixel. */
 export async function encodePicture(
   film: Film,
   format: Format,
-  packed: string,
-  onFrame?: (share: number) => void,
+  { run, onFrame }: EncodeOptions = {},
 ): Promise<File> {
   const still = markupOf(film.frames[0]?.shapes ?? []);
-  const scale = gifScaleOf(film);
+  const svgFile = (svg: string, name: string) =>
+    new File([run ? svgWithRun(svg, run) : svg], name, { type: 'image/svg+xml' });
   await loadFonts(film);
 
   switch (format) {
     case 'svg':
-      return new File(
-        [svgWithRun(svgDocument(film, still, await embedFonts(film)), packed)],
-        'terrarium.svg',
-        {
-          type: 'image/svg+xml',
-        },
-      );
+      return svgFile(svgDocument(film, still, await embedFonts(film)), 'terrarium.svg');
     case 'animated':
-      return new File(
-        [svgWithRun(animatedSvg(film, await embedFonts(film)), packed)],
-        'terrarium-figure.svg',
-        {
-          type: 'image/svg+xml',
-        },
-      );
-    case 'gif':
-      return new File(
-        [
-          gifWithRun(
-            await encodeGif(film.width * scale, film.height * scale, stillsOf(film, onFrame)),
-            packed,
-          ).slice(),
-        ],
-        'terrarium-figure.gif',
-        {
-          type: 'image/gif',
-        },
-      );
+      return svgFile(animatedSvg(film, await embedFonts(film)), 'terrarium-figure.svg');
+    case 'gif': {
+      const scale = gifScaleOf(film);
+      const gif = await encodeGif(film.width * scale, film.height * scale, stillsOf(film, onFrame));
+      const bytes = run ? gifWithRun(gif, run) : gif;
+      return new File([bytes.slice()], 'terrarium-figure.gif', { type: 'image/gif' });
+    }
     case 'png': {
-      const png = await rasterize(film, still, 2).canvas.convertToBlob();
-      return new File(
-        [addMetadata(new Uint8Array(await png.arrayBuffer()), 'Comment', marked(packed)).slice()],
-        'terrarium.png',
-        {
-          type: 'image/png',
-        },
-      );
+      const blob = await rasterize(film, still, 2).canvas.convertToBlob();
+      const png = new Uint8Array(await blob.arrayBuffer());
+      const bytes = run ? addMetadata(png, 'Comment', marked(run)) : png;
+      return new File([bytes.slice()], 'terrarium.png', { type: 'image/png' });
     }
   }
 }

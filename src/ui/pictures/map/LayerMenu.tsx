@@ -1,9 +1,9 @@
 // The list of the map's layers. Loaded lazily.
-import type { LayerName } from '#scene/map/focus.ts';
-import * as layers from '#scene/map/layers.ts';
+import type { LayerName } from '#scene/draw/map/focus.ts';
+import * as layers from '#scene/draw/map/layers.ts';
 import { Menu } from '../../design/Menu.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { useFocus, usePage } from '../../store/use-page.ts';
+import { useFocus, usePage } from '../../store/hooks/use-page.ts';
 import { headings } from './texts.ts';
 
 interface LayerMenuProps {

@@ -9,8 +9,15 @@ import { prefersReducedMotion } from '../../design/media.ts';
 import type { Size } from '../../design/size.ts';
 import { useSize } from '../../design/use-size.ts';
 import { useSay } from '../../i18n/say.ts';
-import { holdsTime } from '../../store/lesson/lesson-state.ts';
-import { useLesson, usePage, useRun, useScene, useStory, useView } from '../../store/use-page.ts';
+import { holdsTime } from '../../store/lesson/lesson-store.ts';
+import {
+  useLesson,
+  usePage,
+  useRun,
+  useScene,
+  useStory,
+  useView,
+} from '../../store/hooks/use-page.ts';
 import { elementIdOf, useElementEvents } from '../element-events.ts';
 import { nothingCovered, type StageProps } from '../stage.ts';
 import { ComponentNode, type ComponentNodeType } from './machines/ComponentNode.tsx';
@@ -29,7 +36,7 @@ import { useLayoutFor } from './layout/use-fit.ts';
 import { asPlainFlow } from '../plain-flow.ts';
 import { uiLabels } from '../../labels/ui.ts';
 import css from './map.module.css';
-import { isSpotlit } from '../../store/activity/story-store.ts';
+import { isSpotlit } from '../../store/mirror/story-store.ts';
 import { Chapters } from './motion/Chapters.tsx';
 
 type ConnectionType = FlowEdge<

@@ -1,7 +1,7 @@
 // Finds the elements that a story step mentions.
 import { useCallback, useSyncExternalStore } from 'react';
-import type { ElementId } from '#scene/story/story.ts';
-import { usePage, useLight, useStory, useView } from '../../store/use-page.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
+import { usePage, useLight, useStory, useView } from '../../store/hooks/use-page.ts';
 
 const machineOfElement = (elementId: ElementId): string =>
   /^(?:machine|part):([^/]+)/.exec(elementId)?.[1] ?? '';

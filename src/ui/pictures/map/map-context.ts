@@ -1,8 +1,8 @@
 // What every part of the map needs to know: the layout, and what is lit.
 import { createContext, use } from 'react';
-import type { ElementId } from '#scene/story/story.ts';
-import { lightOf, shownHop, type StoryState } from '../../store/activity/story-store.ts';
-import { useStory } from '../../store/use-page.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
+import { lightOf, shownHop, type StoryState } from '../../store/mirror/story-store.ts';
+import { useStory } from '../../store/hooks/use-page.ts';
 import type { MapLayout } from './layout/plan.ts';
 
 export const LayoutContext = createContext<MapLayout | undefined>(undefined);

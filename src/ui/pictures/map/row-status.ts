@@ -7,7 +7,7 @@
 //
 // Invariants: the note never moves anything or makes the row taller, so the map doesn't jump when a
 // pod fails. It covers no pod, and repeats no status that a pod shows. Sizes are in pixels.
-import { quote } from '#scene/map/layer.ts';
+import { quote } from '#scene/draw/map/layer.ts';
 import { failingOf, shortStatusOf } from './layout/cell-layout.ts';
 import type { MapContent } from './content/content.ts';
 import { bottom, right, type Rect } from './layout/geometry.ts';

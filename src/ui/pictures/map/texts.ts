@@ -1,5 +1,5 @@
 // The map's own words.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const headings = defineTexts('map.row', {
   etcd: 'etcd',

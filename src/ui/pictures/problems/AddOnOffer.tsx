@@ -1,11 +1,11 @@
 // One button for all the add-ons and placeholders that the user's objects need, and a note about those that Apply
 // has added.
-import type { Additions } from '#scene/diagnosis/additions.ts';
+import type { Additions } from '#scene/judge/diagnosis/additions.ts';
 import { Button } from '../../design/Button.tsx';
 import { say, useSay } from '../../i18n/say.ts';
 import { addOffered, removeAddOns } from '../../store/commands/add-ons.ts';
-import { useShownProblems } from '../../store/picture/shown-problems.ts';
-import { useApps, useLesson, usePage } from '../../store/use-page.ts';
+import { useShownProblems } from '../../store/hooks/shown-problems.ts';
+import { useApps, useLesson, usePage } from '../../store/hooks/use-page.ts';
 import css from './problems.module.css';
 import { addOnNames, texts } from './texts.ts';
 

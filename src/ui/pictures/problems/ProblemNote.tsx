@@ -1,23 +1,23 @@
 // Shows one problem: what is wrong, the evidence, the consequences, and what the user can do.
 import { lazy, useEffect, useState } from 'react';
-import type { Sentence } from '#actions/text.ts';
-import type { Problem } from '#scene/diagnosis/problem.ts';
-import type { Offer } from '#scene/view/offer.ts';
+import type { Sentence } from '#text/text.ts';
+import type { Problem } from '#scene/judge/diagnosis/problem.ts';
+import type { Offer } from '#scene/model/offer.ts';
 import { Button } from '../../design/Button.tsx';
 import { Marked } from '../../design/Marked.tsx';
 import { Part } from '../../design/Part.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { ShareBugButton } from './ShareBugButton.tsx';
 import { runLine, takeOffer } from '../../store/commands/actions.ts';
-import { revealInFiles } from '../../store/files/file-actions.ts';
+import { revealInFiles } from '../../store/commands/file-actions.ts';
 import type { Page } from '../../store/page.ts';
-import { findOnMap, type MapOffer } from '../../store/picture/show-on-map.ts';
-import { showPanel } from '../../store/frame/show-panel.ts';
-import { pauseAt } from '../../store/activity/story-navigation.ts';
-import { useLesson, usePage } from '../../store/use-page.ts';
+import { findOnMap, type MapOffer } from '../../store/commands/show-on-map.ts';
+import { pauseAt } from '../../store/commands/story-navigation.ts';
+import { useLesson, usePage } from '../../store/hooks/use-page.ts';
 import { QuotedSettings } from './QuotedSettings.tsx';
 import css from './problems.module.css';
 import { texts } from './texts.ts';
+import { focusTerminal } from '../../store/commands/show-panel.ts';
 
 const TriedRepair = lazy(() => import('./TriedRepair.tsx'));
 
@@ -53,11 +53,11 @@ function showWhy(page: Page, { subject, atMs }: NonNullable<Problem['why']>): vo
   const decidingMs = (atMs ?? Infinity) - (run?.epochMs ?? 0);
   const goesBack = decidingMs < nowMs && decidingMs > oldestMs;
   if (goesBack) pauseAt(page, decidingMs);
-  page.apps.showCloseUp(subject);
+  page.view.report({ type: 'closeUpChosen', subject });
   if (!goesBack) return;
   // Leaving the close-up returns to the present.
   page.errors.catch(
-    page.apps
+    page.view
       .waitFor(({ closeUp }) => closeUp !== subject)
       .then(() => {
         page.session.control({ control: 'live' });
@@ -67,9 +67,7 @@ function showWhy(page: Page, { subject, atMs }: NonNullable<Problem['why']>): vo
 }
 
 async function endOutage(page: Page, remedy: Offer): Promise<void> {
-  // Explain may have gone back in time, but the fix applies to the present.
-  if (page.apps.state.closeUp !== undefined) page.session.control({ control: 'live' });
-  page.apps.showCloseUp(undefined);
+  page.view.report({ type: 'closeUpChosen', subject: undefined });
   await takeOffer(page, remedy, false);
 }
 
@@ -189,13 +187,13 @@ function Further({ problem: { object, places, commands, lesson } }: { readonly p
   const say = useSay();
   const [offer, setOffer] = useState<MapOffer>();
   useEffect(() => {
-    if (page.can.runCommands && page.apps.pinnedPicture !== 'apps')
+    if (page.can.runCommands && page.view.pinnedPicture !== 'apps')
       page.errors.catch(findOnMap(page, { object, places }).then(setOffer));
   }, [page, object, places]);
   if (commands.length === 0 && offer === undefined) return null;
 
   const run = (line: string) => {
-    showPanel(page, 'terminal');
+    focusTerminal(page);
     page.errors.catch(runLine(page, line));
   };
 

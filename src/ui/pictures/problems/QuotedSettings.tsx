@@ -1,11 +1,11 @@
 // The settings that an explanation quotes, each with a link to its line in the user's file.
 import { useEffect, useState } from 'react';
-import { defineTexts } from '#actions/text.ts';
-import type { Setting } from '#scene/settings/setting.ts';
+import { defineTexts } from '#text/text.ts';
+import type { Setting } from '#scene/judge/settings/setting.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { findInFiles, revealInFiles, type FileLine } from '../../store/files/file-actions.ts';
-import { usePage } from '../../store/use-page.ts';
+import { findInFiles, revealInFiles, type FileLine } from '../../store/commands/file-actions.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import css from './quoted-settings.module.css';
 
 const texts = defineTexts('setting', {

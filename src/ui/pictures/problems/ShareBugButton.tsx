@@ -1,8 +1,8 @@
 // The button beside a bug in Terrarium. It opens Share, whose link reproduces the bug.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 
 const texts = defineTexts('shareBug', {
   label: 'Get a link to reproduce it',

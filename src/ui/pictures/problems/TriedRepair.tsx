@@ -1,14 +1,14 @@
 // Tries a problem's usual repair on a copy of the cluster, and offers it as a diff if it helps.
 import { useEffect, useRef, useState } from 'react';
-import type { Problem } from '#scene/diagnosis/problem.ts';
+import type { Problem } from '#scene/judge/diagnosis/problem.ts';
 import type { RepairOutcome } from '#session/protocol.ts';
 import { Button } from '../../design/Button.tsx';
 import { Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { openUnsaved } from '../../store/files/file-actions.ts';
-import { nameOf } from '../../store/files/files-store.ts';
+import { openUnsaved } from '../../store/commands/file-actions.ts';
+import { nameOf, pathOf } from '../../store/files/files-store.ts';
 import type { Page } from '../../store/page.ts';
-import { usePage } from '../../store/use-page.ts';
+import { usePage } from '../../store/hooks/use-page.ts';
 import css from './problems.module.css';
 import { texts } from './texts.ts';
 import { writeEdits, type Change } from './write-edits.ts';
@@ -27,7 +27,13 @@ async function tryRepair(page: Page, rule: string, object: string): Promise<Trie
     (await page.session.query({ query: 'try-repair', trial: { run, untilMs, rule, object } }))) ?? {
     verdict: 'gone',
   };
-  if (outcome.verdict !== 'helps') return { outcome, changes: [] };
+
+  return { outcome, changes: changesOf(page, outcome) };
+}
+
+/** The repair, written into the files as the editor has them now. */
+function changesOf(page: Page, outcome: RepairOutcome): readonly Change[] {
+  if (outcome.verdict !== 'helps') return [];
 
   const all = page.files.texts();
   // If two files describe the object, prefer the open one.
@@ -35,7 +41,7 @@ async function tryRepair(page: Page, rule: string, object: string): Promise<Trie
     .filter((path) => /\.(ya?ml|json)$/.test(path))
     .map((path) => ({ name: nameOf(path), text: all[path] ?? '' }));
 
-  return { outcome, changes: writeEdits(outcome.edits, sources, outcome.stored) };
+  return writeEdits(outcome.edits, sources, outcome.stored);
 }
 
 /** The changed lines of a patch. Each group of consecutive lines is dedented to fit the card. */
@@ -71,9 +77,18 @@ export default function TriedRepair({ problem: { rule, object } }: { readonly pr
     box.current?.scrollIntoView({ block: 'end' });
   }, [tried, taken]);
 
-  const take = (change: Tried['changes'][number]) => {
-    openUnsaved(page, change);
-    setTaken(change.name);
+  // The user may have typed since the diff was made, or since they took it.
+  const take = ({ name }: Change): void => {
+    const hasIt = taken === name && pathOf(name) in page.drafts.state;
+    const latest = hasIt || tried === undefined ? [] : changesOf(page, tried.outcome);
+    const change = latest.find((each) => each.name === name);
+    if (change === undefined) {
+      page.files.open(pathOf(name));
+      page.view.report({ type: 'fileOpened' });
+    } else {
+      openUnsaved(page, change);
+      setTaken(name);
+    }
   };
 
   const { outcome, changes = [] } = tried ?? {};

@@ -1,5 +1,5 @@
 // The labels around the problem list. Each problem provides its own text.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const texts = defineTexts('problems', {
   notes: { one: '1 note', other: '{{count}} notes' },

@@ -1,9 +1,9 @@
 // Tests that a repair changes only the relevant lines of a file.
 import { expect, it } from 'vitest';
-import { objectsIn } from '#scene/apps/manifest-lines.ts';
-import type { Edit } from '#scene/diagnosis/problem.ts';
+import { objectsIn } from '#scene/draw/apps/manifest-lines.ts';
+import type { Edit } from '#scene/judge/diagnosis/problem.ts';
 import { writeEdits } from './write-edits.ts';
-import { withValue } from '#scene/view/relations.ts';
+import { withValue } from '#scene/model/relations.ts';
 
 const object = 'Deployment/default/web';
 const head = 'kind: Deployment\nmetadata: {name: web}\n';

@@ -1,13 +1,19 @@
 // Writes a repair into the user's own files, and preserves their comments and formatting.
 import { FILE_HEADERS_ONLY, formatPatch, structuredPatch } from 'diff';
 import type { ApiObject } from '#api/meta/object.ts';
-import type { YamlNode } from '#api/yaml/parse-yaml.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
-import { findObject, objectsIn, stepInto, type WrittenObject } from '#scene/apps/manifest-lines.ts';
-import { valueAt, type Field, withValue } from '#scene/view/relations.ts';
-import { sameData } from '#scene/history/diff.ts';
-import type { Edit } from '#scene/diagnosis/problem.ts';
-import { refOf } from '#scene/view/catalog.ts';
+import type { YamlNode } from '#lang/yaml/parse-yaml.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
+import {
+  findObject,
+  objectsIn,
+  stepInto,
+  type WrittenObject,
+} from '#scene/draw/apps/manifest-lines.ts';
+import { type Field, withValue } from '#scene/model/relations.ts';
+import { sameData } from '#scene/record/diff.ts';
+import type { Edit } from '#scene/judge/diagnosis/problem.ts';
+import { refOf } from '#scene/model/catalog.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** One of the user's manifest files: its path as given, and its YAML. */
 interface Source {

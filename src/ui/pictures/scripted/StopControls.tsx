@@ -4,7 +4,7 @@ import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
 import { IconButton } from '../../design/Button.tsx';
 import { prefersReducedMotion } from '../../design/media.ts';
 import { say } from '../../i18n/say.ts';
-import { useStoreState } from '../../store/store.ts';
+import { useStoreState } from '../../store/base/store.ts';
 import { playerTexts as texts } from './player-texts.ts';
 import type { Projector } from './projector.ts';
 import css from './scripted.module.css';
@@ -23,7 +23,7 @@ export function StopControls({ projector, children }: StopControlsProps) {
   const Icon = isPlaying ? Pause : Play;
 
   return (
-    <div className={css.player}>
+    <div className={css.player} data-repeats>
       {all > 1 && <span data-place>{say(texts.place({ step: stop + 1, all }))}</span>}
       {all > 1 && (
         <IconButton label={say(texts.back())} aria-disabled={stop === 0} onClick={() => move(-1)}>

@@ -1,5 +1,5 @@
 // A scripted scene's timeline. Every frame draws the whole recording, and dims what is yet to come.
-import type { TimelineModel } from '#scene/timeline/model.ts';
+import type { TimelineModel } from '#scene/judge/availability/timeline.ts';
 import { notableGroups } from '../timeline/open-groups.ts';
 import { TimelineChart } from '../timeline/TimelineChart.tsx';
 

@@ -1,7 +1,7 @@
 // A request's path in Apps, where it follows the picture's own connections.
-import { wireId, type Pill, type Space, type Wire } from '#scene/apps/graph.ts';
-import type { TracedRequest } from '#scene/story/traced-requests.ts';
-import { refOf, type Ref } from '#scene/view/catalog.ts';
+import { wireId, type Pill, type Space, type Wire } from '#scene/model/apps/graph.ts';
+import type { TracedRequest } from '#scene/tell/story/traced-requests.ts';
+import { refOf, type Ref } from '#scene/model/catalog.ts';
 import type { ShownRequest } from '#scripted/script.ts';
 import type { Say } from '../../i18n/say.ts';
 import type { AppsLayout, PlacedWire } from '../apps/layout.ts';

@@ -1,7 +1,7 @@
 // A request's path on the map. Its client stands below the nodes, and so does an ingress controller,
 // whose pods a figure usually leaves out.
-import type { PodOnPath, TracedRequest } from '#scene/story/traced-requests.ts';
-import { parseRef } from '#scene/view/catalog.ts';
+import type { PodOnPath, TracedRequest } from '#scene/tell/story/traced-requests.ts';
+import { parseRef } from '#scene/model/catalog.ts';
 import { hasReached } from '#scripted/requests.ts';
 import type { ShownRequest } from '#scripted/script.ts';
 import type { MapContent } from '../map/content/content.ts';

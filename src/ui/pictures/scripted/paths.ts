@@ -1,8 +1,8 @@
 // What the paths of requests have in common in both pictures. A dot is gone in a second, so a still
 // would show none.
-import { defineTexts } from '#actions/text.ts';
-import type { TracedRequest } from '#scene/story/traced-requests.ts';
-import type { ElementId } from '#scene/story/story.ts';
+import { defineTexts } from '#text/text.ts';
+import type { TracedRequest } from '#scene/tell/story/traced-requests.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
 import { hasReached, isStopped, legId, showWhole } from '#scripted/requests.ts';
 import { requestStages, type RequestStage, type ShownRequest } from '#scripted/script.ts';
 import { lengthOf, partOf, type Line, type Point, type Rect } from '../map/layout/geometry.ts';

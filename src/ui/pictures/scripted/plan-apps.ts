@@ -1,7 +1,7 @@
 // Lays out the Apps picture for every frame of a recording, with one height and one level of detail.
 import type { RecordedFrame, Recording } from '#scripted/script.ts';
-import type { AppNode, Card, Space } from '#scene/apps/graph.ts';
-import { rowId } from '#scene/map/focus.ts';
+import type { AppNode, Card, Space } from '#scene/model/apps/graph.ts';
+import { rowId } from '#scene/draw/map/focus.ts';
 import { layOutApps, type AppsLayout } from '../apps/layout.ts';
 import { refOfElement, refsOn } from '../apps/marks.ts';
 import { mark, type Detail, type Typesetting } from '../apps/shapes.ts';

@@ -1,12 +1,12 @@
 // Lays out the map for every frame of a recording at one width. All frames get the same height, magnification
 // and labels' width, so that only the cluster moves.
 import type { RecordedFrame, Recording } from '#scripted/script.ts';
-import type { TrafficRecord } from '#scene/history/records.ts';
-import { noFocus, shows } from '#scene/map/focus.ts';
-import { componentElementId, type ElementId } from '#scene/story/story.ts';
+import type { TrafficRecord } from '#scene/record/records.ts';
+import { noFocus, shows } from '#scene/draw/map/focus.ts';
+import { componentElementId, type ElementId } from '#scene/tell/story/story.ts';
 import { sayIn, type Say } from '../../i18n/say.ts';
-import { elementIdOfPod, SceneStore, type SceneState } from '../../store/picture/scene-store.ts';
-import { isSystem } from '../../store/picture/system-pods.ts';
+import { elementIdOfPod, SceneStore, type SceneState } from '../../store/mirror/scene-store.ts';
+import { isSystem } from '../../store/mirror/system-pods.ts';
 import type { Fit, MapContent } from '../map/content/content.ts';
 import { margin, roomIn, sideOf } from '../map/layout/fit.ts';
 import { clamp, right, type Rect } from '../map/layout/geometry.ts';

@@ -1,5 +1,5 @@
 // The labels of a scripted scene's controls, in an embed and in an exported file.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const playerTexts = defineTexts('scripted', {
   back: 'Previous step',

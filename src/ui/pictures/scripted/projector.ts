@@ -4,7 +4,7 @@ import { frameMs, type RecordedFrame, type Recording } from '#scripted/script.ts
 import { playedStops } from '#scripted/stops.ts';
 import { encodeLinkIfItFits } from '#session/links/encode-link.ts';
 import { Page } from '../../store/page.ts';
-import { Store } from '../../store/store.ts';
+import { Store } from '../../store/base/store.ts';
 import { livePlayhead } from '#session/playback/playhead.ts';
 
 export interface ProjectorState {

@@ -1,5 +1,5 @@
 // Records a script in a worker of its own, which ends with the recording.
-import { catalogOf } from '#actions/catalogs.ts';
+import { catalogOf } from '#text/catalogs.ts';
 import type { Footage, RecordReply, RecordRequest, Script } from '#scripted/script.ts';
 import { mistakes, ScriptError } from '#scripted/texts.ts';
 import type { FromSession } from '#session/protocol.ts';

@@ -1,6 +1,6 @@
 // What the plans of both pictures have in common.
 import type { Staging } from '#scripted/script.ts';
-import type { ElementId } from '#scene/story/story.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
 import type { Point } from '../map/layout/geometry.ts';
 import type { Paths } from './paths.ts';
 

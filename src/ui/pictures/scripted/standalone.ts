@@ -1,8 +1,8 @@
 // A figure that needs no host: one HTML document with a wide and a narrow drawing, and the iframes
 // that put it in a post (decision 30).
-import type { Language } from '#actions/languages.ts';
-import { formatText } from '#actions/formats.ts';
-import type { Sentence } from '#actions/text.ts';
+import type { Language } from '#text/languages.ts';
+import { formatText } from '#text/formats.ts';
+import type { Sentence } from '#text/text.ts';
 import { frameMs } from '#scripted/script.ts';
 import { animateShapes, escapeXml, svgDocument, type Film } from '../image/film.ts';
 import { playerTexts } from './player-texts.ts';

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { parseScript, type SceneSource } from '#scripted/parse-script.ts';
 import { applyCaptions } from '#scripted/stops.ts';
 import { mistakes, ScriptError, type Mistake } from '#scripted/texts.ts';
-import { useSettings } from '../../store/use-page.ts';
+import { useSettings } from '../../store/hooks/use-page.ts';
 import { Projector } from './projector.ts';
 import { recordInWorker } from './record-in-worker.ts';
 

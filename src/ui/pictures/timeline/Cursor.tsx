@@ -1,7 +1,7 @@
 // Pointing at the timeline, by mouse, touch or keyboard: the values at a moment, a click, and a dragged span.
 import { use, useRef, useState } from 'react';
 import type { KeyboardEvent, MouseEvent, PointerEvent, ReactNode } from 'react';
-import type { Interval, Lane } from '#scene/timeline/model.ts';
+import type { Interval, Lane } from '#scene/judge/availability/timeline.ts';
 import { minutesAndSeconds } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
 import { AxisContext, placeOn } from './parts.tsx';

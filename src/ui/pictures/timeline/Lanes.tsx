@@ -1,8 +1,14 @@
 // Draws one lane of the timeline: its name, and its states, requests or levels along the axis.
 import { use } from 'react';
 import { X } from 'lucide-react';
-import { joinRuns, lengthOf, overlaps } from '#scene/history/request-counts.ts';
-import type { Bucket, Lane, LevelLane, RequestLane, StateLane } from '#scene/timeline/model.ts';
+import { joinRuns, lengthOf, overlaps } from '#scene/record/request-counts.ts';
+import type {
+  Bucket,
+  Lane,
+  LevelLane,
+  RequestLane,
+  StateLane,
+} from '#scene/judge/availability/timeline.ts';
 import { useSay } from '../../i18n/say.ts';
 import { rowsOf, stackLabels, widthOf } from './axis.ts';
 import { AxisContext, Bar, Chart, leftOf, placeOn, Span } from './parts.tsx';

@@ -1,7 +1,7 @@
 // Names the states whose bars are too short for their full label, for all open groups together.
 import { use } from 'react';
-import { lengthOf } from '#scene/history/request-counts.ts';
-import type { Group, State } from '#scene/timeline/model.ts';
+import { lengthOf } from '#scene/record/request-counts.ts';
+import type { Group, State } from '#scene/judge/availability/timeline.ts';
 import { useSay, type Say } from '../../i18n/say.ts';
 import type { Axis } from './axis.ts';
 import { AxisContext, fitLabel, Span } from './parts.tsx';

@@ -2,8 +2,8 @@
 // the page, Details and a scripted scene all draw this one.
 import { use, useMemo, type CSSProperties, type ReactNode } from 'react';
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import { lengthOf } from '#scene/history/request-counts.ts';
-import type { Flag, Group, Lane, TimelineModel } from '#scene/timeline/model.ts';
+import { lengthOf } from '#scene/record/request-counts.ts';
+import type { Flag, Group, Lane, TimelineModel } from '#scene/judge/availability/timeline.ts';
 import { minutesAndSeconds } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
 import { useWidthInEm } from '../closeups/use-width.ts';
@@ -32,6 +32,8 @@ interface ChartProps {
   /** Controls for the corner beside the flags, and for the heading of the requests. */
   readonly corner?: ReactNode;
   readonly visitors?: ReactNode;
+  /** The control for the workloads that the model leaves out. */
+  readonly more?: ReactNode;
 }
 
 export const drawnLanes = (
@@ -113,6 +115,7 @@ export function TimelineChart(props: ChartProps) {
           )}
           <Ticks />
           <Legend groups={model.groups.filter(({ id }) => open.has(id))} />
+          {props.more}
           <Table flags={flags} lanes={lanes} />
         </div>
       </div>

@@ -1,18 +1,19 @@
 // The third picture: the run's timeline, with its range, its groups and its visitors.
 import { useLayoutEffect, useRef, useState } from 'react';
 import { ChevronDown } from 'lucide-react';
-import type { TimelineModel, TimelineRange } from '#scene/timeline/model.ts';
+import type { TimelineModel, TimelineRange } from '#scene/judge/availability/timeline.ts';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { useSize } from '../../design/use-size.ts';
 import { isWide, useIsWide } from '../../design/wide.ts';
 import { minutesAndSeconds } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
-import { useAnswer } from '../../store/connection/use-answer.ts';
-import { useStoreState } from '../../store/store.ts';
-import { useApps, useLesson, usePage, useRun } from '../../store/use-page.ts';
+import { useAnswer } from '../../store/hooks/use-answer.ts';
+import { useStoreState } from '../../store/base/store.ts';
+import { useApps, useLesson, usePage, useRun } from '../../store/hooks/use-page.ts';
 import { useWidthInEm } from '../closeups/use-width.ts';
 import { askForHeight, nothingCovered, type StageProps } from '../stage.ts';
 import type { CursorActions } from './Cursor.tsx';
+import { growth, ShowMore } from '../../design/ShowMore.tsx';
 import { GroupChoices, groupsThatFit, notableGroups } from './open-groups.ts';
 import { nothing, texts } from './texts.ts';
 import { drawnLanes, TimelineChart } from './TimelineChart.tsx';
@@ -26,7 +27,6 @@ const levelHeight = 52;
 const frameHeight = 190;
 /** What fits beside a lesson's card and terminal: one workload's pods, and all lanes and headings. */
 const lessonRoom = { wide: { pods: 11, lines: 14 }, narrow: { pods: 5, lines: 7 } };
-const maxListedInputs = 12;
 
 /** Undefined outside a lesson, where the lanes may scroll. */
 function useLessonRoom() {
@@ -45,7 +45,14 @@ export default function TimelinePicture({
   const question = useApps((state) => state.timeline);
   const bars = Math.ceil((width * barsPerEm) / 20) * 20;
   const room = useLessonRoom();
-  const query = { query: 'timeline', ...question, bars, maxRows: room?.pods } as const;
+  const [maxWorkloads, setMaxWorkloads] = useState<number>();
+  const query = {
+    query: 'timeline',
+    ...question,
+    bars,
+    maxRows: room?.pods,
+    maxWorkloads,
+  } as const;
   // Asking with a guessed width would make the worker build the timeline twice.
   const answer = useAnswer(width > 0 ? query : undefined);
 
@@ -74,7 +81,12 @@ export default function TimelinePicture({
     >
       {!shown.model && <p className={css.loading}>{say(texts.loading())}</p>}
       {shown.model && (
-        <Chart model={shown.model} range={shown.question.range} {...{ height, quiet }} />
+        <Chart
+          model={shown.model}
+          range={shown.question.range}
+          {...{ height, quiet }}
+          onMore={setMaxWorkloads}
+        />
       )}
     </div>
   );
@@ -85,6 +97,8 @@ interface ChartProps {
   readonly range?: TimelineRange | undefined;
   readonly height: number;
   readonly quiet: boolean;
+  /** Asks for this many workloads. */
+  readonly onMore: (count: number) => void;
 }
 
 /**
@@ -153,6 +167,14 @@ function Chart(props: ChartProps) {
         onToggle={(id) => page.part(GroupChoices).choose(id, !open.has(id))}
         actions={quiet ? undefined : actions}
         visitors={hasControls && <Visitors hasAny={model.requests.length > 0} />}
+        more={
+          model.moreWorkloads && (
+            <ShowMore
+              count={model.moreWorkloads}
+              onClick={() => props.onMore(model.groups.length * growth)}
+            />
+          )
+        }
         corner={!quiet && <RangeMenu {...props} />}
       />
     </div>
@@ -165,7 +187,7 @@ function RangeMenu({ model, range }: ChartProps) {
   const { fromMs, toMs, nowMs, flags } = model;
   const items = () => [
     { label: say(texts.everything()), run: () => page.apps.showTimeline(undefined) },
-    ...flags.slice(-maxListedInputs).map(({ root, atMs, labels }) => ({
+    ...flags.map(({ root, atMs, labels }) => ({
       label: `${minutesAndSeconds(atMs)} ${say(labels[0] ?? nothing)}`,
       run: () => page.apps.showTimeline({ entry: root }),
     })),

@@ -1,5 +1,5 @@
 // The timeline in words: the values at one moment, and all of its intervals for a screen reader.
-import type { Interval, Lane, TimelineModel } from '#scene/timeline/model.ts';
+import type { Interval, Lane, TimelineModel } from '#scene/judge/availability/timeline.ts';
 import { minutesAndSeconds } from '../../i18n/format.ts';
 import { useSay, type Say } from '../../i18n/say.ts';
 import { duration, nothing, texts } from './texts.ts';

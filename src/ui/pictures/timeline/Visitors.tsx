@@ -1,16 +1,16 @@
 // Starts and stops the visitors from the timeline, and offers them while there are none.
 import { ChevronDown } from 'lucide-react';
 import { useShallow } from 'zustand/shallow';
-import { parseRef, refOf, type Ref } from '#scene/view/catalog.ts';
+import { parseRef, refOf, type Ref } from '#scene/model/catalog.ts';
 import { Button } from '../../design/Button.tsx';
 import type { MenuItems } from '../../design/Menu.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { sendVisitors, visitorRates, visitorsOf } from '../../store/commands/requests.ts';
-import { isSystem } from '../../store/picture/system-pods.ts';
-import { useApps, usePage, useScene } from '../../store/use-page.ts';
+import { isSystem } from '../../store/mirror/system-pods.ts';
+import { useApps, usePage, useScene } from '../../store/hooks/use-page.ts';
 import { texts } from './texts.ts';
-import { rankScene } from '../../store/picture/scene-store.ts';
+import { rankScene } from '../../store/mirror/scene-store.ts';
 import { uiLabels } from '../../labels/ui.ts';
 import css from './timeline.module.css';
 

@@ -1,6 +1,6 @@
 // The visitors' lane of the timeline by itself, for Details.
-import { useAnswer } from '../../store/connection/use-answer.ts';
-import { useRun } from '../../store/use-page.ts';
+import { useAnswer } from '../../store/hooks/use-answer.ts';
+import { useRun } from '../../store/hooks/use-page.ts';
 import { TimelineChart } from './TimelineChart.tsx';
 
 export function VisitorsLane() {

@@ -1,6 +1,6 @@
 // A time axis that is linear except for its folds, and the placing of labels along it. Lengths are in em.
 import { scaleLinear, scaleUtc } from 'd3-scale';
-import { lengthOf, sumOf, type Interval } from '#scene/history/request-counts.ts';
+import { lengthOf, sumOf, type Interval } from '#scene/record/request-counts.ts';
 import { measure } from '../map/layout/wrap.ts';
 
 export interface Axis extends Interval {

@@ -1,6 +1,6 @@
 // Which of the timeline's groups are open.
-import type { TimelineModel } from '#scene/timeline/model.ts';
-import { Store } from '../../store/store.ts';
+import type { TimelineModel } from '#scene/judge/availability/timeline.ts';
+import { Store } from '../../store/base/store.ts';
 
 /** If more workloads than this have changed, their single lines compare better than their pods. */
 const maxOpenWorkloads = 3;

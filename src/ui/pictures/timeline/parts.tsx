@@ -1,7 +1,7 @@
 // The marks that are drawn along a time axis, by the timeline and by the close-ups that show changes over time.
 import { createContext, use } from 'react';
-import type { Period } from '#scene/closeups/workloads/clocks.ts';
-import type { Interval, State } from '#scene/timeline/model.ts';
+import type { Period } from '#scene/model/closeups/workloads/clocks.ts';
+import type { Interval, State } from '#scene/judge/availability/timeline.ts';
 import { percent } from '../closeups/parts.tsx';
 import { createAxis, widthOf, type Axis } from './axis.ts';
 import css from './parts.module.css';

@@ -1,5 +1,5 @@
 // The timeline's own words. Those of its lanes come with the model.
-import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
+import { defineTexts, verbatim, type Sentence } from '#text/text.ts';
 
 export const texts = defineTexts('timeline.chart', {
   loading: 'Loading the timeline…',

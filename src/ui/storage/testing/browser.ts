@@ -3,20 +3,29 @@
 import 'fake-indexeddb/auto';
 import type { Run } from '#actions/run.ts';
 import { newRun } from '#session/run/opening.ts';
-import type { Drafts } from '../../files/drafts.ts';
-import { ClusterSaver, type OpenedCluster, type ClusterPurpose } from '../cluster-saver.ts';
+import type { Drafts } from '../../store/files/draft-store.ts';
+import {
+  ClusterSaver,
+  type OpenedCluster,
+  type ClusterPurpose,
+} from '../../store/saver/cluster-saver.ts';
 import type { ClusterTarget } from '../saved-cluster.ts';
 import { database } from '../database.ts';
-import { WebStorage } from '../web-storage.ts';
+import { PageStorage } from '../page-storage.ts';
 
-export function memoryStorage(items = new Map<string, string>()): WebStorage {
-  const area = {
+/** A `localStorage` or a `sessionStorage`. */
+export function memoryArea(items = new Map<string, string>()): Storage {
+  return {
     getItem: (key: string) => items.get(key) ?? null,
     setItem: (key: string, text: string) => void items.set(key, text),
     removeItem: (key: string) => void items.delete(key),
-  };
+  } as Storage;
+}
 
-  return new WebStorage(() => area as Storage);
+/** The storage of one tab. Tabs that get the same `local` are in the same browser. */
+export function tabStorage(local = memoryArea(), session = memoryArea(), prefix = ''): PageStorage {
+  const areas = { localStorage: () => local, sessionStorage: () => session };
+  return new PageStorage({ ...areas, saveWork: true, savePreferences: true, prefix });
 }
 
 /** Resolves when all writes so far have finished and the saver has been notified. */
@@ -33,7 +42,7 @@ interface Visit {
 }
 
 export class Browser {
-  readonly device = memoryStorage();
+  readonly device = memoryArea();
   private readonly hasLocks: boolean;
   private readonly holders = new Map<string, Tab>();
 
@@ -68,7 +77,7 @@ export class Browser {
    * closed.
    */
   async visit(how: Visit = {}): Promise<Tab> {
-    const tab = new Tab(this, how.before?.session ?? memoryStorage());
+    const tab = new Tab(this, how.before?.session ?? memoryArea());
     const recalled = await tab.saver.findLastCluster(how.isReload === true);
     if (
       how.link !== undefined ||
@@ -87,13 +96,13 @@ export class Browser {
 
 export class Tab {
   readonly saver: ClusterSaver;
-  readonly session: WebStorage;
+  readonly session: Storage;
   /** The worker's run. Undefined while the page asks how to continue. */
   run: Run | undefined;
   drafts: Drafts = {};
   opened: OpenedCluster | undefined;
 
-  constructor(browser: Browser, session: WebStorage) {
+  constructor(browser: Browser, session: Storage) {
     this.session = session;
 
     const showDrafts = (drafts: Drafts): void => void (this.drafts = drafts);
@@ -101,8 +110,7 @@ export class Tab {
       // A rejection stays unhandled, which fails the test.
       errors: { catch: () => undefined },
       locks: browser.locksOf(this),
-      device: browser.device,
-      tab: session,
+      storage: tabStorage(browser.device, session),
       showDrafts,
     });
   }

@@ -1,6 +1,6 @@
 // Parses the page's URL. The full page and embeds use the same parameters (docs/embedding-reference.md).
-import { parseEmbed, type EmbedOptions } from '../embed/embed-options.ts';
-import { pinnedFolderOf } from './pinned.ts';
+import { parseEmbed, type EmbedOptions } from './embed-options.ts';
+import { pinnedFolderOf } from '../../storage/pinned.ts';
 
 interface AddressedScene {
   /** `apply`, or the id of a built-in disaster. */
@@ -35,8 +35,8 @@ export interface Address extends AddressedScene {
   readonly isProjector: boolean;
   /** Undefined unless the page is embedded. Components should use `page.can` instead. */
   readonly embed: EmbedOptions | undefined;
-  /** Whether the page is a pinned release, hosted under `/v1.2.3/`. */
-  readonly isPinned: boolean;
+  /** Such as `/v1.2.3/` if the page is a pinned release, and otherwise ''. */
+  readonly pinnedFolder: string;
   /** This page's URL without parameters. It's the base of every link that the page creates. */
   readonly pageUrl: string;
   /** The query with its `?`, and the fragment with its `#`; or ''. */
@@ -72,7 +72,7 @@ export function parseAddress(href: string): Address {
     lanes: query.get('lanes')?.match(/[^\s,]+/g) ?? undefined,
     isProjector: query.has('projector'),
     embed: parseEmbed(search, hash),
-    isPinned: pinnedFolderOf(pathname) !== '',
+    pinnedFolder: pinnedFolderOf(pathname),
     pageUrl: origin + pathname,
     search,
     hash,

@@ -1,6 +1,6 @@
-// What a page may do and show. An embed, a pinned release and a page for a real cluster each lack
+// What a page may do and show. An embed and a page for a real cluster each lack
 // some of these. Their layouts are in their own folders of app/.
-import type { Address } from './start/address.ts';
+import type { Address } from './address.ts';
 
 export interface Capabilities {
   /** Store clusters and lesson progress on this device. */
@@ -9,6 +9,8 @@ export interface Capabilities {
   readonly savePreferences: boolean;
   /** Leave this cluster for another one. An embed keeps its author's. */
   readonly switchClusters: boolean;
+  /** Start a new history at a past moment. */
+  readonly forkHistory: boolean;
   /** Use the mouse wheel for the picture. Otherwise it scrolls the surrounding article. */
   readonly captureWheel: boolean;
   /** Listen for keyboard shortcuts. */
@@ -28,15 +30,13 @@ export interface Capabilities {
 }
 
 /** `isRealCluster`: `terrarium attach` serves the page. */
-export function decideCapabilities(
-  { embed, isPinned }: Address,
-  isRealCluster: boolean,
-): Capabilities {
+export function decideCapabilities({ embed }: Address, isRealCluster: boolean): Capabilities {
   const ownsWindow = embed === undefined;
   return {
-    saveWork: ownsWindow && !isRealCluster && !isPinned,
+    saveWork: ownsWindow && !isRealCluster,
     savePreferences: ownsWindow,
     switchClusters: ownsWindow,
+    forkHistory: ownsWindow && !isRealCluster,
     captureWheel: ownsWindow,
     captureKeys: ownsWindow,
     fetchFromInternet: ownsWindow || embed.servesBlocks,

@@ -1,4 +1,4 @@
-// The options for an embedded page (`?embed=v1&...`). `store/start/address.ts` determines which scene it
+// The options for an embedded page (`?embed=v1&...`). `store/address/address.ts` determines which scene it
 // shows.
 import { sceneAttributes } from '#scripted/syntax.ts';
 

@@ -1,8 +1,8 @@
 // Handles unexpected errors. `design/Part.tsx` handles rendering errors.
-import { say } from '../i18n/say.ts';
-import { isLoadError, isOutdated } from '../design/load-error.ts';
-import type { NoticeStore } from './frame/notices.ts';
-import { uiLabels } from '../labels/ui.ts';
+import { say } from '../../i18n/say.ts';
+import { isLoadError, isOutdated } from '../../design/load-error.ts';
+import type { NoticeStore } from './notice-store.ts';
+import { uiLabels } from '../../labels/ui.ts';
 
 /** The message of any thrown value. */
 export const messageOf = (error: unknown): string =>

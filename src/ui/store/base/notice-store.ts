@@ -1,11 +1,11 @@
 // Short messages, warnings and offers that the page shows next to the picture.
 import type { Run } from '#actions/run.ts';
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { OwnCopy } from '#session/copies/own-copy.ts';
 import { release as ownRelease } from '#session/links/release.ts';
-import type { Address } from '../start/address.ts';
-import { findRelease } from '../start/releases.ts';
-import { Store } from '../store.ts';
+import type { Address } from '../address/address.ts';
+import { findRelease } from '../address/releases.ts';
+import { Store } from './store.ts';
 import type { DownloadState } from '#session/protocol.ts';
 
 /** A short message that is shown in a corner and announced by screen readers. */
@@ -52,6 +52,8 @@ interface FullReplay {
 export interface Question {
   readonly title: Sentence;
   readonly text: Sentence;
+  /** A second paragraph. */
+  readonly more?: Sentence | undefined;
   readonly yes: Sentence;
   readonly no: Sentence;
 }

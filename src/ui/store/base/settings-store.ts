@@ -1,41 +1,46 @@
 // The user's language, theme and keyboard settings.
 import { changeLanguage } from '../../i18n/i18n.ts';
-import type { WebStorage } from '../saved/web-storage.ts';
-import { Store } from '../store.ts';
-import {
-  readSettings,
-  storeChange,
-  type Language,
-  type Settings,
-  type Theme,
-} from './stored-settings.ts';
+import { Store } from './store.ts';
+import type { Language, Settings, Theme } from '../../storage/settings.ts';
+import type { PageStorage } from '../../storage/page-storage.ts';
+import { stored } from '../../storage/registry.ts';
 
-export type { Language, Settings, Theme } from './stored-settings.ts';
-
-const key = 'terrarium.settings';
+export type { Language, Settings, Theme } from '../../storage/settings.ts';
 
 /** `page.settings`. Components read it with `useSettings`. */
 export class SettingsStore extends Store<Settings> {
   private readonly loaders = new Set<(language: Language) => Promise<unknown>>();
+  private readonly storage: PageStorage;
 
-  constructor(storage: WebStorage, initial: Settings = { language: 'en', theme: 'light' }) {
-    const { hasSingleKeys = true } = readSettings(storage.read(key) ?? null);
+  constructor(storage: PageStorage, initial: Settings = { language: 'en', theme: 'light' }) {
+    const { hasSingleKeys = true } = storage.read(stored.settings);
     super(hasSingleKeys ? initial : { ...initial, hasSingleKeys });
-    // Store only explicit choices, so that an unchosen theme or language keeps following the
-    // system.
-    this.subscribe((settings, before) => {
-      storage.write(key, storeChange(storage.read(key) ?? null, settings, before));
-    });
+    this.storage = storage;
+  }
+
+  /** Applies the stored settings, which a restored backup may have added to. */
+  async applyStored(): Promise<void> {
+    const { theme, language, hasSingleKeys } = this.storage.read(stored.settings);
+    if (theme !== undefined) this.setTheme(theme);
+    if (hasSingleKeys !== undefined) this.setSingleKeys(hasSingleKeys);
+    if (language !== undefined) await this.setLanguage(language);
+  }
+
+  /** Stores only what changes, and so keeps what another tab has chosen. */
+  private choose<Name extends keyof Settings>(name: Name, value: Settings[Name]): void {
+    if (value === this.state[name]) return;
+    this.setState({ [name]: value });
+    this.storage.update(stored.settings, (settings) => ({ ...settings, [name]: value }));
   }
 
   /** Changes the theme of the whole document. */
   setTheme(theme: Theme): void {
     document.documentElement.dataset['theme'] = theme;
-    this.setState({ theme });
+    this.choose('theme', theme);
   }
 
   setSingleKeys(hasSingleKeys: boolean): void {
-    this.setState({ hasSingleKeys });
+    this.choose('hasSingleKeys', hasSingleKeys);
   }
 
   /** Changes the language of the whole document. */
@@ -44,7 +49,7 @@ export class SettingsStore extends Store<Settings> {
     await changeLanguage(language);
     // A loader may have been added in the meantime.
     await this.loadTexts(language);
-    this.setState({ language });
+    this.choose('language', language);
   }
 
   /** Calls `load` for the current language, and again before each change of language takes effect. */

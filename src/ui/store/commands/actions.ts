@@ -1,30 +1,32 @@
 // The actions behind menus and buttons. If an action has an equivalent terminal command, the action
 // prints it.
 import type { OtherFile, Command, HomeFile } from '#actions/command.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { InFlightMessage } from '#session/protocol.ts';
-import { containerOfProcess } from '#scene/history/well-known.ts';
-import type { FaultRecord, PodRecord, TrafficRecord } from '#scene/history/records.ts';
-import type { Offer } from '#scene/view/offer.ts';
+import { containerOfProcess } from '#scene/record/well-known.ts';
+import type { FaultRecord, PodRecord, TrafficRecord } from '#scene/record/records.ts';
+import type { Offer } from '#scene/model/offer.ts';
 import { say } from '../../i18n/say.ts';
-import { draftPathOf, findUnsavedIn } from '../files/drafts.ts';
-import { containerProcess } from '../picture/scene-store.ts';
+import { draftPathOf, findUnsavedIn } from '../files/draft-store.ts';
+import { containerProcess } from '../mirror/scene-store.ts';
 import type { Accepted } from '../connection/session-client.ts';
-import { offerStoryOf } from '../activity/story-offer.ts';
-import { isLive } from '../player/run-store.ts';
+import { offerStoryOf } from './story-offer.ts';
+import { isLive } from '../mirror/run-store.ts';
 import {
   browserTerminal,
   idOf,
   placeOf,
   type OpenEdit,
   type TerminalId,
-} from '../terminal/terminal-store.ts';
-import type { EventId } from '../types.ts';
+} from '../mirror/terminal-store.ts';
+import type { EventId } from '../base/types.ts';
 import type { MenuEntry } from '#actions/action-kind.ts';
 import type { Action } from '#actions/actions.ts';
 import type { Page } from '../page.ts';
-import { messageOf } from '../errors.ts';
-import { showResult } from '../frame/show-panel.ts';
+import { messageOf } from '../base/errors.ts';
+import { isStepping } from '../mirror/story-store.ts';
+import { inPresent, LeftStory, presentTexts, returnToPresent } from './present.ts';
+import { showResult } from './show-panel.ts';
 import { deskLabels } from '../../labels/desk.ts';
 
 /** Shows that a command is waiting for the worker. Returns what to call once it has been answered. */
@@ -58,17 +60,19 @@ async function send(
 
   const { tellsAtOnce, openStory } = page.story.state;
   // An embed's reader goes from one story straight to the next.
-  const readsOn = openStory !== undefined && !page.can.showActivity;
+  const hadStory = openStory !== undefined || page.part(LeftStory).isActing;
+  const readsOn = hadStory && !page.can.showActivity;
   const tells = hasStory && tellsAtOnce && (isAskedFor || readsOn);
   if (tells) page.story.awaitStory();
   else if (hasStory) showResult(page);
 
   const removeEcho = showWaiting(page, command);
+  page.files.versions.noteSending(command);
   try {
     const accepted = await page.session.command(command, tells);
-    // Show the line only after it's accepted, because a command in the past forks the run and the
-    // terminal.
     if (line !== undefined) page.terminal.showNote(line);
+    if (command.do === 'run' && !hasStory && isStepping(page.story.state))
+      page.terminal.showNote(say(presentTexts.answer()), idOf(command));
     if (tells || page.can.showActivity) return accepted;
 
     if (hasStory)
@@ -225,8 +229,12 @@ export async function stepEditor(
 }
 
 /** Writes files to the laptop's home folder, as one input. Undefined if the run rejects it. */
-export function saveFiles(page: Page, files: readonly HomeFile[]): Promise<Accepted | undefined> {
-  return send(page, { do: 'save', machine: 'laptop', files });
+export function saveFiles(
+  page: Page,
+  files: readonly HomeFile[],
+  upload: Pick<Command & { readonly do: 'save' }, 'isUpload' | 'removes'> = {},
+): Promise<Accepted | undefined> {
+  return send(page, { do: 'save', machine: 'laptop', files, ...upload });
 }
 
 /** Saves the YAML on the laptop, applies it, and opens its story. */
@@ -291,11 +299,13 @@ export const heal = (page: Page, name: string) => inject(page, { do: 'heal', nam
 export const healAll = (page: Page) => inject(page, { do: 'heal-all' });
 /** Cuts all connections between these machines and all others. */
 export function partition(page: Page, side: readonly string[]): void {
-  const others = [...page.scene.state.machines.keys()].filter((name) => !side.includes(name));
-  // One machine is simply disconnected, and its sentence needn't list all the others.
-  const to = side.length === 1 ? ['*'] : others;
-  if (side.length > 0 && others.length > 0)
-    addRule(page, `partition-${side.join('-')}`, { kind: 'cut', from: side, to });
+  inPresent(page, () => {
+    const others = [...page.scene.state.machines.keys()].filter((name) => !side.includes(name));
+    // One machine is simply disconnected, and its sentence needn't list all the others.
+    const to = side.length === 1 ? ['*'] : others;
+    if (side.length > 0 && others.length > 0)
+      addRule(page, `partition-${side.join('-')}`, { kind: 'cut', from: side, to });
+  });
 }
 
 type Message = Pick<InFlightMessage, 'id' | 'from' | 'to' | 'note'>;
@@ -326,6 +336,8 @@ export async function delayMessage(
  * files.
  */
 export async function loseDisk(page: Page, machine: string, folder: string): Promise<void> {
+  if (page.run.state.past) await returnToPresent(page);
+
   const etcd = page.scene.state.processes.get(`process:${machine}/etcd`);
   await send(page, { do: 'wipe-disk', machine, folder }, `ssh ${machine} rm -rf ${folder}`);
   if (etcd?.state === 'running') await send(page, { do: 'kill', machine, process: etcd.name });

@@ -1,12 +1,17 @@
 // Adds the add-ons and placeholders that the user's objects need, by applying their manifests on the
 // laptop as a user would.
 import { addOnsFile, markAutomatic } from '#actions/automatic-line.ts';
-import { definedFields } from '#api/meta/defined-fields.ts';
-import type { Additions } from '#scene/diagnosis/additions.ts';
+import { definedFields } from '#lib/defined-fields.ts';
+import type { Additions } from '#scene/judge/diagnosis/additions.ts';
+import { defineText } from '#text/text.ts';
+import { say } from '../../i18n/say.ts';
 import { runLine, takeOffer } from './actions.ts';
+import { returnToPresent } from './present.ts';
 import type { Accepted } from '../connection/session-client.ts';
 import type { Page } from '../page.ts';
-import type { EventId } from '../types.ts';
+import type { EventId } from '../base/types.ts';
+
+const nothingMissing = defineText('present.nothingMissing', 'There is nothing left to add.');
 
 /** One command that applies them all. The manifests load on first use. */
 async function commandFor(additions: Additions) {
@@ -36,7 +41,16 @@ export const isApplyLine = (line: string): boolean =>
 
 /** Adds everything that the page has offered. Its story is only offered. */
 export async function addOffered(page: Page): Promise<void> {
+  // A placeholder that was missing in the past would overwrite what the user has created since.
+  if (page.run.state.past) {
+    await returnToPresent(page);
+    await page.apps.refresh();
+  }
+
   const { additions } = page.apps.state;
+  if (additions.addOns.length + additions.placeholders.length === 0)
+    return page.notices.showNews(say(nothingMissing()));
+
   const { line = '' } = page.activity.state.entries.at(-1) ?? {};
 
   await whenFinished(page, await takeOffer(page, { command: await commandFor(additions) }, false));

@@ -1,6 +1,6 @@
 // Builds the kubectl command that sets new annotations for a pod's stand-in.
 import { standInPrefix } from '#api/core/stand-in-annotations.ts';
-import type { ObjectRecord, PodRecord } from '#scene/history/records.ts';
+import type { ObjectRecord, PodRecord } from '#scene/record/records.ts';
 
 type Named = { readonly kind: string; readonly name: string };
 

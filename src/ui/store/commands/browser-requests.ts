@@ -1,13 +1,13 @@
 // The Browser's requests. Each is a recorded `curl` on the laptop, so a replay shows the same page.
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 import { say } from '../../i18n/say.ts';
 import { runAndTell, runLine } from './actions.ts';
-import { showPanel, showPicture } from '../frame/show-panel.ts';
-import type { TerminalEntry } from '../terminal/terminal-screen.ts';
-import { browserTerminal } from '../terminal/terminal-store.ts';
+import type { TerminalEntry } from '../mirror/terminal-screen.ts';
+import { browserTerminal } from '../mirror/terminal-store.ts';
 import { curlLine } from './curl-line.ts';
+import { returnToPresent } from './present.ts';
 import { readSites } from './requests.ts';
-import { refOf } from '#scene/view/catalog.ts';
+import { refOf } from '#scene/model/catalog.ts';
 import type { Page } from '../page.ts';
 
 const noPage = defineText(
@@ -15,24 +15,35 @@ const noPage = defineText(
   'Service {{name}} has no HTTP port that the Browser can open.',
 );
 
+async function readPresentSites(page: Page) {
+  if (page.run.state.past) await returnToPresent(page);
+  return readSites(page);
+}
+
 const lineFor = async (page: Page, address: string): Promise<string> =>
-  curlLine(address, await readSites(page), ['-isSkL', '-m', '10', '-H', 'Accept: text/html']);
+  curlLine(address, await readPresentSites(page), [
+    '-isSkL',
+    '-m',
+    '10',
+    '-H',
+    'Accept: text/html',
+  ]);
 
 export async function openSite(page: Page, address: string): Promise<void> {
-  showPanel(page, 'browser');
+  page.view.report({ type: 'siteRequested' });
   await runLine(page, await lineFor(page, address), browserTerminal);
 }
 
 /** Opens a Service through its entrance, or else forwards a port to it. */
 export async function openService(page: Page, namespace: string, name: string): Promise<void> {
-  const sites = await readSites(page);
+  const sites = await readPresentSites(page);
   const site = sites.find(({ service }) => service === refOf('Service', namespace, name));
   const isController = sites.some(
     ({ entrance }) => entrance?.route && entrance.through === `${name}.${namespace}`,
   );
 
   // An ingress controller has no page of its own, but the Browser lists those behind it.
-  if (isController) showPanel(page, 'browser');
+  if (isController) page.view.report({ type: 'siteRequested' });
   else if (site === undefined) page.notices.showProblem(say(noPage({ name })));
   else await openSite(page, site.address);
 }
@@ -43,7 +54,7 @@ export async function openService(page: Page, namespace: string, name: string): 
  */
 export async function followSite(page: Page, address: string): Promise<void> {
   await runAndTell(page, await lineFor(page, address), undefined, browserTerminal);
-  showPicture(page);
+  page.view.report({ type: 'actionStarted' });
 }
 
 export interface Visit {

@@ -1,7 +1,7 @@
 // Tests which sites a cluster has, and how the Browser reaches them.
 import { expect, test } from 'vitest';
-import { LiteralCluster } from '#scene/diagnosis/testing/literal-cluster.ts';
-import { sitesOf } from '#scene/view/sites.ts';
+import { LiteralCluster } from '#scene/judge/diagnosis/testing/literal-cluster.ts';
+import { sitesOf } from '#scene/model/sites.ts';
 import { curlLine } from './curl-line.ts';
 
 const cluster = () => new LiteralCluster().machine('w1', { role: 'worker', address: '10.1.0.1' });

@@ -1,6 +1,6 @@
 // Builds the `curl` command with which the laptop reaches one of the cluster's sites.
-import { shellWord } from '#api/meta/shell-word.ts';
-import type { Site } from '#scene/view/sites.ts';
+import { shellWord } from '#lib/shell-word.ts';
+import type { Site } from '#scene/model/sites.ts';
 
 const hostOf = (address: string): string =>
   address.replace(/^\w+:\/\//, '').replace(/[:/?#].*$/, '');

@@ -1,13 +1,16 @@
 // Saves the files that are open in Files, and finds the line that describes an object.
-import { parseRef } from '#scene/view/catalog.ts';
-import { valueAt, type Field } from '#scene/view/relations.ts';
-import { saveFiles } from '../commands/actions.ts';
-import { nameOf, pathOf } from './files-store.ts';
-import { showPanel } from '../frame/show-panel.ts';
+import { parseRef } from '#scene/model/catalog.ts';
+import { type Field } from '#scene/model/relations.ts';
+import { saveFiles } from './actions.ts';
+import { nameOf, pathOf } from '../files/files-store.ts';
+import { chartsIn, releaseOf, resolve } from '../files/project.ts';
 import type { Page } from '../page.ts';
+import { valueAt } from '#lib/value-at.ts';
 
 /** Writes the files that differ from the laptop's disk, as a single input. */
 export async function saveChanged(page: Page, paths: readonly string[]): Promise<void> {
+  await page.files.areStillCurrent(paths);
+
   const texts = page.files.texts();
   const changed = paths.filter((path) => texts[path] !== page.files.state.saved[path]);
   if (changed.length > 0)
@@ -32,26 +35,27 @@ async function findInChart(
   object: string,
   field: Field,
 ): Promise<FileLine | undefined> {
-  const texts = page.files.texts();
-  const folders = Object.keys(texts).flatMap((path) => /^(.*)\/Chart\.yaml$/.exec(path)?.[1] ?? []);
+  const files = page.files.textsByName();
+  const folders = chartsIn(files);
   if (folders.length === 0) return undefined;
 
   const { kind, namespace, name } = parseRef(object);
   const [stored, { lineInValues }] = await Promise.all([
     page.session.query({ query: 'objects', kinds: [kind] }),
-    import('#scene/apps/values-lines.ts'),
+    import('#scene/draw/apps/values-lines.ts'),
   ]);
   const { metadata } =
     stored?.find((each) => each.metadata.namespace === namespace && each.metadata.name === name) ??
     {};
   const chart = metadata?.annotations?.['meta.helm.sh/release-name'];
-  // Apply names a release after its chart's folder.
-  const folder = folders.find((each) => each.toLowerCase().endsWith(`/${chart}`));
+  const folder = folders.find((each) => releaseOf(each, files) === chart);
   if (chart === undefined || folder === undefined) return undefined;
 
-  const path = `${folder}/values.yaml`;
-  const line = lineInValues(texts[path] ?? '', name, field);
-  return line ? { path, line } : { path: `${folder}/Chart.yaml`, line: 1, chart };
+  const values = resolve(folder, 'values.yaml');
+  const line = lineInValues(files[values] ?? '', name, field);
+  return line
+    ? { path: pathOf(values), line }
+    : { path: pathOf(resolve(folder, 'Chart.yaml')), line: 1, chart };
 }
 
 /**
@@ -64,7 +68,7 @@ export async function findInFiles(
   field: Field = [],
 ): Promise<FileLine | undefined> {
   const [{ findObject, lineOf, objectsIn }] = await Promise.all([
-    import('#scene/apps/manifest-lines.ts'),
+    import('#scene/draw/apps/manifest-lines.ts'),
     page.files.refresh(),
   ]);
   const texts = page.files.texts();
@@ -86,7 +90,7 @@ export async function revealInFiles(page: Page, object: string, field?: Field): 
   const found = await findInFiles(page, object, field);
   if (found === undefined) return false;
   page.files.showLine(found.path, found.line);
-  showPanel(page, 'files');
+  page.view.report({ type: 'fileOpened' });
   return true;
 }
 
@@ -102,5 +106,5 @@ export function openUnsaved(
   page.files.edit(pathOf(name), text);
   page.files.goTo(Number(/^@@ \S+ \+(\d+)/m.exec(patch)?.[1] ?? 1));
   page.view.closeDialog();
-  showPanel(page, 'files');
+  page.view.report({ type: 'fileOpened' });
 }

@@ -1,14 +1,18 @@
 // The actions for the play button, Undo and Redo, and their keyboard shortcuts.
 import { startsUndoStep } from '#actions/undo-step.ts';
+import { defineText } from '#text/text.ts';
 import { say } from '../../i18n/say.ts';
-import { nextRedo } from '../saved/future.ts';
+import { nextRedo } from '../saver/future.ts';
+import { isInExam } from '../lesson/lesson-store.ts';
 import type { Page } from '../page.ts';
 import { openingMs } from '#session/run/opening.ts';
 import type { MenuItems } from '../../design/Menu.tsx';
 import { speedText } from '../../i18n/format.ts';
-import type { RunState } from './run-store.ts';
-import { leaveStory } from '../activity/story-navigation.ts';
+import type { RunState } from '../mirror/run-store.ts';
+import { leaveStory } from './story-navigation.ts';
 import { pageLabels } from '../../labels/page.ts';
+import { stored } from '../../storage/registry.ts';
+import { sendSlowMotion, wantsSlowMotion } from '../reactions/slow-motion.ts';
 
 /** Plays or pauses the open story's steps, or else the cluster. */
 export function togglePlay(page: Page): void {
@@ -30,6 +34,19 @@ export function goLive(page: Page): void {
   page.session.control({ control: 'catch-up' });
 }
 
+/** In a story's step, the picture is in the past too, but the user hasn't chosen that moment. */
+export function canContinueFromHere({ can, lesson, run }: Page): boolean {
+  const isLookingBack = ['past', 'review'].includes(run.state.playhead.kind);
+  return isLookingBack && can.forkHistory && !isInExam(lesson.state);
+}
+
+/** Starts a new history at the moment that is shown. Undo returns to the old one. */
+export function continueFromHere(page: Page): void {
+  if (canContinueFromHere(page)) page.session.control({ control: 'fork' });
+}
+
+const undoneFork = defineText('time.undoneFork', "You're back in the history that you had left.");
+
 /** The inputs before a cluster is first shown aren't the user's, such as the shop's visitors. */
 export function canUndo({ run, inputs }: RunState): boolean {
   if (run === undefined) return false;
@@ -41,6 +58,12 @@ export function canUndo({ run, inputs }: RunState): boolean {
 
 /** Undoes the last action, and tells the user which one it was. */
 export function undo(page: Page): void {
+  const fork = page.saver.state.lineage.forks.at(-1);
+  if (fork !== undefined && page.run.state.inputs <= fork.shared) {
+    page.notices.showNews(say(undoneFork()));
+    return page.session.control({ control: 'undo' });
+  }
+
   if (!canUndo(page.run.state)) return;
 
   // Some inputs leave no moment, such as a keypress in the terminal.
@@ -67,7 +90,11 @@ export function undo(page: Page): void {
 /** Redoes the most recently undone action. */
 export function redo(page: Page): void {
   const { place, isPlaceShown, state } = page.saver;
-  if (place === undefined || !isPlaceShown || state.future === undefined) return;
+  if (place === undefined || !isPlaceShown) return;
+  if (state.future === undefined) {
+    const fork = state.lineage.undoneForks.at(-1);
+    return fork && page.session.control({ control: 'fork', atMs: fork.atMs });
+  }
 
   const { run, atMs } = nextRedo(place.run, state.future);
   page.session.control({ control: 'redo', inputs: run.inputs, untilMs: atMs });
@@ -78,52 +105,9 @@ export function setSpeed(page: Page, speed: number): void {
   page.session.control({ control: 'speed', speed });
 }
 
-const slowMotionKey = 'terrarium.slow-motion';
-
-const wantsSlowMotion = (page: Page): boolean => page.preferences.read(slowMotionKey) !== 'off';
-
-/** Only the map has tokens. An external client and the lesson recorder need the present. */
-function isSlowMotionUseful({ apps, apiProxy, view }: Page): boolean {
-  if (apiProxy.isPresent() || view.state.isRecording) return false;
-
-  const { picture, closeUp, held } = apps.state;
-  return picture === 'machines' && (closeUp ?? held) === undefined;
-}
-
-/** A lesson that points at a component, or at kubectl and a master, is about the way that a change takes. */
-function isAboutComponents({ lesson, scene, story }: Page): boolean {
-  const lit = [...(story.state.highlighted ?? [])];
-  const roles = lit.map((id) => scene.state.machines.get(id.replace('machine:', ''))?.role);
-  const isWay = roles.includes('client') && roles.includes('master');
-
-  return lesson.state.phase !== 'list' && (isWay || lit.some((id) => id.startsWith('part:')));
-}
-
-/** Tells the session whether to play each change slowly, and in how much detail. */
-export function sendSlowMotion(page: Page, isWanted = wantsSlowMotion(page)): void {
-  page.session.control({
-    control: 'motion',
-    isSlow: isWanted && isSlowMotionUseful(page),
-    isDetailed: isAboutComponents(page),
-  });
-}
-
-/** Calls `sendSlowMotion` whenever its answer changes. */
-export function followSlowMotion(page: Page): void {
-  const read = () => `${isSlowMotionUseful(page)} ${isAboutComponents(page)}`;
-  let sent = read();
-  const update = () => {
-    if (read() === sent) return;
-    sent = read();
-    sendSlowMotion(page);
-  };
-
-  for (const store of [page.apps, page.apiProxy, page.view, page.story]) store.subscribe(update);
-}
-
 /** Turns slow motion on or off, for good. */
 function setSlowMotion(page: Page, isWanted: boolean): void {
-  page.preferences.write(slowMotionKey, isWanted ? 'on' : 'off');
+  page.storage.write(stored.slowMotion, isWanted ? 'on' : 'off');
   sendSlowMotion(page, isWanted);
 }
 

@@ -1,11 +1,12 @@
 // Sends requests to a Service: either a single request with a story, or steady visitor traffic.
 import type { Endpoints, Service } from '#api/generated/core-v1.ts';
-import { parseRef, refOf, type Ref } from '#scene/view/catalog.ts';
-import type { Site } from '#scene/view/sites.ts';
-import type { TrafficRecord } from '#scene/history/records.ts';
+import { parseRef, refOf, type Ref } from '#scene/model/catalog.ts';
+import type { Site } from '#scene/model/sites.ts';
+import type { TrafficRecord } from '#scene/record/records.ts';
 import { parseAddress, serviceOfTarget } from '#wire/address.ts';
 import { say } from '../../i18n/say.ts';
 import { runAndTell, traffic } from './actions.ts';
+import { presentTexts, returnToPresent } from './present.ts';
 import type { Page } from '../page.ts';
 import { appsLabels } from '../../labels/apps.ts';
 
@@ -16,6 +17,7 @@ export const usualRate = 10;
 async function readService(page: Page, ref: Ref): Promise<Service | undefined> {
   const { namespace, name } = parseRef(ref);
   await page.run.whenLive();
+  if (page.run.state.past) await returnToPresent(page);
   return (await page.session.query({
     query: 'object',
     apiVersion: 'v1',
@@ -93,11 +95,17 @@ export function visitorsOf(page: Page, ref: Ref): TrafficRecord | undefined {
 
 /** Starts a Service's visitors, or changes their rate. A rate of 0 stops them. */
 export async function sendVisitors(page: Page, ref: Ref, ratePerSecond = usualRate): Promise<void> {
+  const wasPast = page.run.state.past;
+  if (wasPast) await returnToPresent(page);
+
   const running = visitorsOf(page, ref);
   if (running !== undefined) return traffic(page, running, ratePerSecond);
 
   const { namespace, name } = parseRef(ref);
   const service = await readService(page, ref);
+  if (wasPast && service === undefined)
+    return page.notices.showProblem(say(presentTexts.gone({ name })));
+
   const site = (await readSites(page)).find((each) => each.service === ref);
   const port = (site ? parseAddress(site.target) : service?.spec?.ports?.[0])?.port ?? 80;
 

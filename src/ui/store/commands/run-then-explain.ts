@@ -3,7 +3,7 @@ import type { HomeFile } from '#actions/command.ts';
 import { splitScript } from '#tutorial/commands.ts';
 import type { Page } from '../page.ts';
 import { leaveStory, tell } from './story-navigation.ts';
-import type { EventId } from '../types.ts';
+import type { EventId } from '../base/types.ts';
 
 /** After this long, the session runs the next command in parallel with this one. */
 const patienceMs = 2500;

@@ -1,10 +1,10 @@
 // The offer to show an input or a problem on the map, which changes its view only when asked.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { Problem } from '#scene/diagnosis/problem.ts';
-import type { ChosenFocus } from '#scene/map/choose-focus.ts';
-import { isRowId } from '#scene/map/focus.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { Problem } from '#scene/judge/diagnosis/problem.ts';
+import type { ChosenFocus } from '#scene/draw/map/choose-focus.ts';
+import { isRowId } from '#scene/draw/map/focus.ts';
 import type { Page } from '../page.ts';
-import type { EventId } from '../types.ts';
+import type { EventId } from '../base/types.ts';
 
 const texts = defineTexts('map.offer', {
   show: 'Show on the map',
@@ -30,7 +30,7 @@ function offerOf(page: Page, chosen: ChosenFocus | undefined): MapOffer | undefi
     label: showsRevisions ? texts.revisions() : texts.show(),
     showsRevisions,
     show() {
-      page.apps.showPicture('machines');
+      page.view.report({ type: 'pictureChosen', picture: 'machines' });
       page.focus.setNeedsControlPlane(false);
       page.focus.show({ subject, layer });
     },

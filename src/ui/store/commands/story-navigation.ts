@@ -1,11 +1,10 @@
 // Story navigation: start, next, back, leave.
 import type { ShownStory } from '#session/protocol.ts';
 import { say } from '../../i18n/say.ts';
-import type { EventId } from '../types.ts';
+import type { EventId } from '../base/types.ts';
 import type { Page } from '../page.ts';
-import { isWide } from '../../design/wide.ts';
-import { entryOf } from './activity-store.ts';
-import { isStepping } from './story-store.ts';
+import { entryOf } from '../mirror/activity-store.ts';
+import { isStepping } from '../mirror/story-store.ts';
 import { pageLabels } from '../../labels/page.ts';
 
 /** Opens the story that starts at that event, at its first step or at the given one (1-based). */
@@ -18,7 +17,7 @@ export function tell(page: Page, root: EventId, step?: number): void {
 /** Like `tell`, for a click on a past action. Shows a notice if the action has no story. */
 export async function retell(page: Page, root: EventId): Promise<void> {
   // A story that opens brings Activity forward with its step, which saves laying it out twice.
-  if (isStepping(page.story.state)) page.view.showTab('activity');
+  if (isStepping(page.story.state)) page.view.report({ type: 'storyReopened' });
   tell(page, root);
   if ((await settledStory(page)) === undefined)
     page.notices.showNews(say(pageLabels['story.none']()));
@@ -84,16 +83,16 @@ function openShownStep(page: Page, offset: number): void {
   tell(page, entry.root, Math.max(1, (shown?.step ?? 0) + offset));
 }
 
-/** The player's Back, which also opens a story. On a phone, a tool may be covering the step. */
+/** The player's Back, which also opens a story. */
 export function stepBack(page: Page): void {
-  if (!isWide()) page.view.showTab('activity');
+  page.view.report({ type: 'storyMoved' });
   if (page.story.state.openStory === undefined) openShownStep(page, 0);
   else previousStep(page);
 }
 
 /** The player's Next, likewise. */
 export function stepForward(page: Page): void {
-  if (!isWide()) page.view.showTab('activity');
+  page.view.report({ type: 'storyMoved' });
   if (page.story.state.openStory === undefined) openShownStep(page, 1);
   else nextStep(page);
 }

@@ -2,8 +2,8 @@
 // command's text.
 import { isAutomatic } from '#actions/automatic-line.ts';
 import type { Command } from '#actions/command.ts';
-import { idOf } from '../terminal/terminal-store.ts';
-import type { EventId } from '../types.ts';
+import { idOf } from '../mirror/terminal-store.ts';
+import type { EventId } from '../base/types.ts';
 import type { Page } from '../page.ts';
 
 const askEveryMs = 150;

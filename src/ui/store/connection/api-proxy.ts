@@ -4,10 +4,12 @@ import { joinParameter, joinPath, type FromPage, type ToPage } from '#session/pa
 import type { ExternalCommand } from '#actions/command.ts';
 import { say } from '../../i18n/say.ts';
 import type { SessionClient } from './session-client.ts';
-import type { TerminalStore } from '../terminal/terminal-store.ts';
-import { Store } from '../store.ts';
-import { messageOf } from '../errors.ts';
+import type { TerminalStore } from '../mirror/terminal-store.ts';
+import { Store } from '../base/store.ts';
+import { messageOf } from '../base/errors.ts';
 import { uiLabels } from '../../labels/ui.ts';
+import { stored } from '../../storage/registry.ts';
+import type { PageStorage } from '../../storage/page-storage.ts';
 
 export interface ApiProxyState {
   /** `absent`: this page was not served by the API proxy. */
@@ -19,20 +21,14 @@ export interface ApiProxyState {
 }
 
 const reconnectMs = 2000;
-const storageKey = 'terrarium.proxy';
 
 /** Moves the token from the URL to sessionStorage, so that a copied URL doesn't leak it. */
-function takeToken(): string | undefined {
+function takeToken(storage: PageStorage): string | undefined {
   const address = new URL(location.href);
   const token = address.searchParams.get(joinParameter);
-  try {
-    if (token === null) return sessionStorage.getItem(storageKey) ?? undefined;
-    sessionStorage.setItem(storageKey, token);
-  } catch {
-    // Without storage, the reader has to open the link again after a reload.
-  }
+  if (token === null) return storage.read(stored.proxyToken);
 
-  if (token === null) return undefined;
+  storage.write(stored.proxyToken, token);
   address.searchParams.delete(joinParameter);
   history.replaceState(history.state, '', address);
   return token;
@@ -40,12 +36,14 @@ function takeToken(): string | undefined {
 
 interface Dependencies {
   readonly session: SessionClient;
+  readonly storage: PageStorage;
   readonly terminal: TerminalStore;
 }
 
 /** `page.apiProxy`: the connection to the API proxy. Components read it with `useApiProxy`. */
 export class ApiProxyStore extends Store<ApiProxyState> {
   private readonly session: SessionClient;
+  private readonly storage: PageStorage;
   private readonly terminal: TerminalStore;
   private socket: WebSocket | undefined;
   /**
@@ -53,7 +51,7 @@ export class ApiProxyStore extends Store<ApiProxyState> {
    */
   private lastKubectl = '';
 
-  constructor({ session, terminal }: Dependencies) {
+  constructor({ session, storage, terminal }: Dependencies) {
     super({
       link: 'absent',
       kubeconfig: '',
@@ -61,6 +59,7 @@ export class ApiProxyStore extends Store<ApiProxyState> {
       requests: 0,
     });
     this.session = session;
+    this.storage = storage;
     this.terminal = terminal;
   }
 
@@ -78,7 +77,7 @@ export class ApiProxyStore extends Store<ApiProxyState> {
 
   /** Connects if the URL or this tab has a token, and reconnects whenever the socket closes. */
   join(): void {
-    const token = takeToken();
+    const token = takeToken(this.storage);
     if (token === undefined) return;
     this.session.onExternalResponse((id, answer) => this.send({ kind: 'answer', id, answer }));
     this.session.onRestart(() => this.send({ kind: 'restarted' }));

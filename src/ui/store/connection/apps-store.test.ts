@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import type { TrafficRecord } from '#scene/history/records.ts';
+import type { TrafficRecord } from '#scene/record/records.ts';
 import { fakePage } from '../testing/fake-page.ts';
 
 afterEach(() => vi.useRealTimers());

@@ -1,36 +1,23 @@
-// The selected picture, and the session's latest description of the application. The store queries
-// again whenever the scene changes.
+// The session's latest description of the application, and what the pictures ask it about.
 import type { ApiObject } from '#api/meta/object.ts';
-import type { Additions } from '#scene/diagnosis/additions.ts';
-import type { Apps } from '#scene/answer-apps.ts';
-import { parseRef, type Ref } from '#scene/view/catalog.ts';
-import { failedPercent } from '#scene/diagnosis/visitors.ts';
-import { sameData } from '#scene/history/diff.ts';
-import type { Story } from '#scene/story/story.ts';
-import type { MapQuestion } from '#scene/map/details.ts';
-import { isRowId } from '#scene/map/focus.ts';
-import type { FocusStore } from './focus-store.ts';
-import type { RunStore } from '../player/run-store.ts';
-import type { SceneState, SceneStore } from './scene-store.ts';
-import type { SessionClient } from '../connection/session-client.ts';
-import type { StoryStore } from '../activity/story-store.ts';
-import type { ViewStore } from '../frame/view-store.ts';
-import { Store } from '../store.ts';
-import type { Address } from '../start/address.ts';
-import type { ErrorReporter } from '../errors.ts';
+import type { Additions } from '#scene/judge/diagnosis/additions.ts';
+import { parseRef, type Ref } from '#scene/model/catalog.ts';
+import { sameData } from '#scene/record/diff.ts';
+import type { Story } from '#scene/tell/story/story.ts';
+import type { MapQuestion } from '#scene/draw/map/details.ts';
+import { isRowId } from '#scene/draw/map/focus.ts';
+import type { FocusStore } from '../workspace/focus-store.ts';
+import type { RunStore } from '../mirror/run-store.ts';
+import type { SceneStore } from '../mirror/scene-store.ts';
+import type { SessionClient } from './session-client.ts';
+import type { ViewStore } from '../workspace/view-store.ts';
+import { Store } from '../base/store.ts';
+import type { Address } from '../address/address.ts';
+import type { ErrorReporter } from '../base/errors.ts';
+import type { ShownApps } from '../../storage/saved-cluster.ts';
 import type { KeyMomentQuery } from '#scene/key-moment.ts';
-import type { Subject } from '#scene/closeups/close-up.ts';
-import type { EventId } from '../types.ts';
-import type { TimelineQuestion, TimelineRange } from '#scene/timeline/model.ts';
-
-/** The pictures, as named in `?view=`. */
-export const pictures = ['machines', 'apps', 'timeline'] as const;
-export type PictureName = (typeof pictures)[number];
-
-export interface ShownApps extends Omit<Apps, 'health'> {
-  /** Undefined until the session has described a run. */
-  readonly health: Apps['health'] | undefined;
-}
+import type { EventId } from '../base/types.ts';
+import type { TimelineQuestion, TimelineRange } from '#scene/judge/availability/timeline.ts';
 
 export interface AppsState extends ShownApps {
   /** The add-ons that Apply has added to this run, and whether the user has undone that. */
@@ -38,15 +25,10 @@ export interface AppsState extends ShownApps {
   readonly refusesAddOns: boolean;
   /** The Apply that added the latest of them. */
   readonly addedBy?: EventId;
-  readonly picture: PictureName;
   /** The timeline's range, and the lanes that a lesson or an embed has chosen. */
   readonly timeline: TimelineQuestion;
-  /** Whether the open story is shown as a sequence diagram instead of the picture. */
-  readonly isSequence: boolean;
-  /** A story other than the open one, which that diagram shows in full. */
+  /** A story other than the open one, which the sequence diagram shows in full. */
   readonly sequenceOf: Story | undefined;
-  /** The close-up that replaces the picture. */
-  readonly closeUp: Subject | undefined;
   /** Once this query finds a moment, that moment replaces the picture and the close-up. */
   readonly held: KeyMomentQuery | undefined;
   /** The object under the editor's cursor. */
@@ -56,8 +38,6 @@ export interface AppsState extends ShownApps {
 }
 
 const noAdditions: Additions = { addOns: [], placeholders: [], unblocked: [] };
-
-const pictureNamed = (name: string | undefined) => pictures.find((each) => each === name);
 
 /** Reuses the unchanged parts of `before`, so that only what changed is re-rendered. */
 function share<T>(before: unknown, after: T): T {
@@ -72,8 +52,6 @@ function share<T>(before: unknown, after: T): T {
   ) as T;
 }
 
-const failureRatesOf = ({ traffic }: SceneState) => [...traffic.values()].map(failedPercent);
-
 const leastPauseMs = 120;
 /** Describing a large cluster is slow, so limit it to about a tenth of the worker's time. */
 const pausePerMs = 9;
@@ -86,29 +64,24 @@ interface Dependencies {
   readonly run: RunStore;
   readonly scene: SceneStore;
   readonly session: SessionClient;
-  readonly story: StoryStore;
   readonly view: ViewStore;
 }
 
-/** `page.apps`: the chosen picture and the application. Components read it with `useApps`. */
+/** `page.apps`: the application. Components read it with `useApps`. */
 export class AppsStore extends Store<AppsState> {
-  /** The picture chosen by an embed's author. The reader can't switch it, so it never changes. */
-  readonly pinnedPicture: PictureName | undefined;
   private readonly errors: ErrorReporter;
   private readonly focus: FocusStore;
   private readonly run: RunStore;
   private readonly scene: SceneStore;
   private readonly session: SessionClient;
-  private readonly story: StoryStore;
   private readonly view: ViewStore;
+  private isAsking = false;
+  private isStale = false;
 
-  constructor({ address, errors, focus, run, scene, session, story, view }: Dependencies) {
+  constructor({ address, errors, focus, run, scene, session, view }: Dependencies) {
     super({
-      picture: pictureNamed(address.view) ?? 'machines',
       timeline: { lanes: address.lanes },
-      isSequence: false,
       sequenceOf: undefined,
-      closeUp: undefined,
       held: undefined,
       pointed: undefined,
       plan: [],
@@ -128,21 +101,13 @@ export class AppsStore extends Store<AppsState> {
     this.run = run;
     this.scene = scene;
     this.session = session;
-    this.story = story;
     this.view = view;
-    this.pinnedPicture = address.embed === undefined ? undefined : pictureNamed(address.view);
-    this.refreshOnChange();
-  }
-
-  /** Also closes any close-up and the sequence diagram. */
-  showPicture(picture: PictureName): void {
-    this.setState({ picture, closeUp: undefined, isSequence: false });
   }
 
   /** Shows the timeline at a range, or with undefined, the whole run. */
   showTimeline(range: TimelineRange | undefined): void {
     this.askTimeline({ ...this.state.timeline, range });
-    this.showPicture('timeline');
+    this.view.report({ type: 'pictureChosen', picture: 'timeline' });
   }
 
   /** Sets the timeline's range and lanes, without showing it. */
@@ -150,14 +115,10 @@ export class AppsStore extends Store<AppsState> {
     if (!sameData(timeline, this.state.timeline)) this.setState({ timeline });
   }
 
-  /** Shows the open story as a sequence diagram, or switches back to the picture. */
-  showSequence(isSequence: boolean): void {
-    this.setState({ isSequence });
-  }
-
   /** Shows another story as a sequence diagram. Pass undefined to close it. */
   showSequenceOf(story: Story | undefined): void {
-    this.setState({ sequenceOf: story, isSequence: story !== undefined });
+    this.setState({ sequenceOf: story });
+    this.view.report({ type: 'sequenceChosen', isSequence: story !== undefined });
   }
 
   holdMoment(held: KeyMomentQuery | undefined): void {
@@ -167,12 +128,6 @@ export class AppsStore extends Store<AppsState> {
   /** Highlights an object (`Kind/namespace/name`) without selecting it. */
   pointAt(pointed: Ref | undefined): void {
     this.setState({ pointed });
-  }
-
-  /** Shows a close-up in place of the picture. Pass undefined to go back to the picture. */
-  showCloseUp(closeUp: Subject | undefined): void {
-    this.setState({ closeUp, isSequence: false });
-    this.view.select(undefined);
   }
 
   /**
@@ -244,77 +199,33 @@ export class AppsStore extends Store<AppsState> {
     return { subject, layer, selected: this.view.state.selected };
   }
 
-  private refreshOnChange(): void {
-    let [isAsking, isStale] = [false, false];
-    const ask = async (): Promise<void> => {
-      isStale = true;
-      if (isAsking) return;
-      isAsking = true;
-      while (isStale) {
-        isStale = false;
+  /** Call when another run is shown. The diagnosis of one cluster must not stand beside another's picture. */
+  forgetRun(keepsDiagnosis: boolean): void {
+    this.setState({ addedByApply: noAdditions, refusesAddOns: false });
+    if (!keepsDiagnosis) this.setState({ problems: [], additions: noAdditions, health: undefined });
+  }
 
-        const startMs = performance.now();
-        await this.refresh();
+  /** Like `refresh`, but with a pause between two queries. */
+  refreshSoon(): void {
+    this.isStale = true;
+    if (!this.isAsking) this.errors.catch(this.refreshWhileStale());
+  }
 
-        const isLarge = this.scene.state.pods.size > 150;
-        const pauseMs = isLarge
-          ? Math.min(mostPauseMs, pausePerMs * (performance.now() - startMs))
-          : 0;
-        await new Promise((resolve) => setTimeout(resolve, Math.max(leastPauseMs, pauseMs)));
-      }
+  private async refreshWhileStale(): Promise<void> {
+    this.isAsking = true;
+    while (this.isStale) {
+      this.isStale = false;
 
-      isAsking = false;
-    };
+      const startMs = performance.now();
+      await this.refresh();
 
-    // Some changes, such as an edited ConfigMap, don't affect the scene's records, so also query
-    // once per second.
-    const secondOf = ({ nowMs, playing }: { readonly nowMs: number; readonly playing: boolean }) =>
-      playing ? Math.floor(nowMs / 1000) : nowMs;
-    this.run.subscribe(
-      (now, before) =>
-        (secondOf(now) !== secondOf(before) || now.run !== before.run) && this.errors.catch(ask()),
-    );
-    this.run.subscribe(
-      (now, before) =>
-        now.run !== before.run &&
-        this.setState({ addedByApply: noAdditions, refusesAddOns: false }),
-    );
-    // An entry or a span of the past would hide what the next input does.
-    this.run.subscribe((now, before) => {
-      const { range, lanes } = this.state.timeline;
-      const isNews = now.inputs !== before.inputs || now.run !== before.run;
-      if (isNews && range !== undefined) this.askTimeline({ lanes });
-    });
-    // The diagnosis of one cluster must not stand beside the picture of another.
-    this.run.subscribe((now, before) => {
-      if (now.run !== before.run && !before.isRecorded)
-        this.setState({ problems: [], additions: noAdditions, health: undefined });
-    });
-    this.scene.subscribe(
-      (now, before) =>
-        (now.podsByNode !== before.podsByNode ||
-          now.objects !== before.objects ||
-          now.machines !== before.machines) &&
-        this.errors.catch(ask()),
-    );
-    // The map shows a new failure rate at once, and the health line mustn't contradict it.
-    this.scene.subscribe((now, before) => {
-      if (!sameData(failureRatesOf(now), failureRatesOf(before))) this.errors.catch(ask());
-    });
-    this.subscribe((now, before) => now.plan !== before.plan && this.errors.catch(ask()));
-    // These follow a click, so they don't wait for the pause between two queries.
-    this.focus.subscribe(
-      (now, before) => now.focus !== before.focus && this.errors.catch(this.refresh()),
-    );
-    this.view.subscribe(
-      (now, before) =>
-        now.selected !== before.selected &&
-        this.state.map !== undefined &&
-        this.errors.catch(this.refresh()),
-    );
-    this.story.subscribe(
-      ({ openStory }, before) =>
-        openStory === undefined && before.openStory !== undefined && this.showSequence(false),
-    );
+      const isLarge = this.scene.state.pods.size > 150;
+      const pauseMs = isLarge
+        ? Math.min(mostPauseMs, pausePerMs * (performance.now() - startMs))
+        : 0;
+      await new Promise((resolve) => setTimeout(resolve, Math.max(leastPauseMs, pauseMs)));
+    }
+
+    this.isAsking = false;
   }
 }

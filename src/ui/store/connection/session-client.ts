@@ -1,7 +1,7 @@
 // The page's client for one running session. Everything is sent through `command`, `control` and
 // `query`, and all results go to the stores.
 import type { Refusal } from '#actions/refusal.ts';
-import { findSentence, verbatim } from '#actions/text.ts';
+import { findSentence, verbatim } from '#text/text.ts';
 import type { Command } from '#actions/command.ts';
 import type {
   Control,
@@ -14,16 +14,16 @@ import type {
 import type { RecordedInput, Run } from '#actions/run.ts';
 import type { Answer, Answers } from '#session/answers.ts';
 import { say } from '../../i18n/say.ts';
-import type { NoticeStore } from '../frame/notices.ts';
-import type { Presentation } from '../player/presentation.ts';
-import type { Crash, RunStore } from '../player/run-store.ts';
-import { isGone, type SceneStore } from '../picture/scene-store.ts';
+import type { NoticeStore } from '../base/notice-store.ts';
+import type { Presentation } from '../mirror/presentation.ts';
+import type { Crash, RunStore } from '../mirror/run-store.ts';
+import { isGone, type SceneStore } from '../mirror/scene-store.ts';
 import { SessionConnection, type SessionEvent } from '#session/connection.ts';
-import type { TerminalStore } from '../terminal/terminal-store.ts';
-import type { ViewStore } from '../frame/view-store.ts';
-import type { EventId } from '../types.ts';
+import type { TerminalStore } from '../mirror/terminal-store.ts';
+import type { ViewStore } from '../workspace/view-store.ts';
+import type { EventId } from '../base/types.ts';
 import type { SessionPort } from './watched-port.ts';
-import type { ErrorReporter } from '../errors.ts';
+import type { ErrorReporter } from '../base/errors.ts';
 import type { Holder } from '#session/playback/clock.ts';
 import { uiLabels } from '../../labels/ui.ts';
 
@@ -228,7 +228,7 @@ export class SessionClient {
     this.notices.showDownload('background');
     this.connection.cancelPending();
     this.run.stop(crash);
-    this.view.showTab('card');
+    this.view.report({ type: 'crashed' });
   }
 
   /** Subscribes to the commands that the run has recorded. */

@@ -1,5 +1,5 @@
 // Starts the Web Worker that runs the simulation.
-import { languageOf } from '#actions/languages.ts';
+import { languageOf } from '#text/languages.ts';
 import type { FromSession } from '#session/protocol.ts';
 import { loadTexts } from '../../i18n/load-texts.ts';
 import { watchedPort, type SessionPort } from './watched-port.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findUnsavedIn } from './drafts.ts';
+import { findUnsavedIn } from './draft-store.ts';
 
 const unsaved = {
   '/root/shop/web.yaml': '',
@@ -15,6 +15,8 @@ it.each([
   ['kubectl apply -f .', 'shop/web.yaml'],
   ['kubectl apply -f old-pod.yaml', undefined],
   ['kubectl get pods -n shop', undefined],
+  ['echo x > pod.yaml', undefined],
+  ['cat pod.yaml >>shop/web.yaml', 'pod.yaml'],
   ['ls unsaved', undefined],
 ])('%s reads %s', (line, name) => {
   expect(findUnsavedIn(line, unsaved)).toBe(name);

@@ -2,10 +2,10 @@
 // stored separately.
 import { home } from '#actions/home.ts';
 import type { OpenEditor } from '#session/protocol.ts';
-import { Store } from '../store.ts';
+import type { Drafts } from '../../storage/saved-cluster.ts';
+import { Store } from '../base/store.ts';
 
-/** Unsaved text, keyed by the file's absolute path. */
-export type Drafts = Readonly<Record<string, string>>;
+export type { Drafts };
 
 const editorFolder = `${home}/unsaved/`;
 
@@ -15,15 +15,28 @@ const editorFolder = `${home}/unsaved/`;
  */
 export const draftPathOf = ({ machine, editor, what }: OpenEditor): string =>
   `${editorFolder}${machine}-${editor}/${what.split('/').at(-1)}`;
+/** A free path for a second version of a file. It's in another folder, so no chart or `-f .` picks it up. */
+export function sparePathFor(path: string, taken: Drafts): string {
+  const [, stem = '', ending = ''] = /([^/]*?)(?:-\d+)?(\.[^./]*)?$/.exec(path) ?? [];
+  for (let number = 2; ; number++) {
+    const spare = `${editorFolder}${stem}-${number}${ending}`;
+    if (!(spare in taken)) return spare;
+  }
+}
+
 /** Whether the path comes from `draftPathOf`. */
+export const isTerminalDraft = (path: string): boolean =>
+  isEditorDraft(path) && path.includes('/', editorFolder.length);
+/** Whether the path comes from `draftPathOf` or `sparePathFor`. */
 export const isEditorDraft = (path: string): boolean => path.startsWith(editorFolder);
 
 /**
- * Finds a file with unsaved text that a shell command refers to, directly or through a folder after
+ * Finds a file with unsaved text that a shell command reads, directly or through a folder after
  * `-f` or `-k`. Returns its path relative to the home folder.
  */
 export function findUnsavedIn(line: string, unsaved: Drafts): string | undefined {
-  const words = line.split(/[\s=<>|;&'"]+/);
+  // A redirection's target is written, and not read.
+  const words = line.replaceAll(/>\s*[^\s<>|;&]+/g, ' ').split(/[\s=<>|;&'"]+/);
   const pathOf = (word: string) =>
     (word.startsWith('/') ? word : `${home}/${word.replace(/^[.~](\/|$)/, '')}`).replace(/\/$/, '');
   const names = (path: string) => (word: string, at: number) =>
@@ -48,6 +61,12 @@ export class DraftStore extends Store<Drafts> {
   discard(path: string): void {
     const { [path]: _discarded, ...rest } = this.state;
     this.setState(rest, true);
+  }
+
+  /** One change, so that no moment is saved in which the text is missing. */
+  move(from: string, to: string): void {
+    const { [from]: text, ...rest } = this.state;
+    if (text !== undefined) this.setState({ ...rest, [to]: text }, true);
   }
 
   /** Replaces all drafts with those of another cluster. */

@@ -1,16 +1,16 @@
 // The laptop's files as Files shows them: what is saved there, which tabs are open, and the line to
-// go to. Unsaved text is in drafts.ts.
+// go to. Unsaved text is in draft-store.ts.
 import type { HomeFile } from '#actions/command.ts';
 import { home } from '#actions/home.ts';
-import { findUnsavedIn, type Drafts, type DraftStore } from './drafts.ts';
-import { isLive, type RunStore } from '../player/run-store.ts';
+import type { Run } from '#actions/run.ts';
+import { findUnsavedIn, type Drafts, type DraftStore } from './draft-store.ts';
+import { isLive, type RunStore } from '../mirror/run-store.ts';
 import type { SessionClient } from '../connection/session-client.ts';
-import type { TerminalStore } from '../terminal/terminal-store.ts';
-import { Store } from '../store.ts';
-import type { ErrorReporter } from '../errors.ts';
-import type { ClusterSaver } from '../saved/cluster-saver.ts';
+import { Store } from '../base/store.ts';
 import hello from './hello.yaml?raw';
 import { isAutomatic } from '#actions/automatic-line.ts';
+import { VersionKeeper, type KeeperDependencies } from './version-keeper.ts';
+import type { ClusterSaver } from '../saver/cluster-saver.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -23,10 +23,6 @@ export interface FilesState {
   readonly chosen: string | undefined;
   /** Whether the list of all files is shown instead of the editor. */
   readonly isListed: boolean;
-  /** The names of the files in the latest upload, which can be applied together. */
-  readonly uploaded: readonly string[];
-  /** Whether that upload still waits for Apply all. */
-  readonly isUploadNew: boolean;
   /** The line that a link has led to. It's highlighted until a file is edited. */
   readonly linked?: { readonly path: string; readonly line: number } | undefined;
   /** Where the editor puts its cursor next. */
@@ -37,6 +33,10 @@ export interface FilesState {
 export const pathOf = (name: string): string => `${home}/${name}`;
 /** The inverse of `pathOf`. */
 export const nameOf = (path: string): string => path.slice(home.length + 1);
+
+/** The same texts, by their names. */
+export const byName = (texts: Texts): Texts =>
+  Object.fromEntries(Object.entries(texts).map(([path, text]) => [nameOf(path), text]));
 
 /** The file that the editor shows while no other is open. */
 export const helloPath = `${home}/hello.yaml`;
@@ -55,51 +55,45 @@ export function tabsOf(state: FilesState, unsaved: Drafts): readonly string[] {
   return [...new Set([...state.opened, ...Object.keys(unsaved)])].filter((path) => path in texts);
 }
 
-interface Dependencies {
-  readonly drafts: DraftStore;
-  readonly errors: ErrorReporter;
-  readonly saver: ClusterSaver;
-  readonly run: RunStore;
+interface Dependencies extends KeeperDependencies {
   readonly session: SessionClient;
-  readonly terminal: TerminalStore;
 }
 
 /** `page.files`: the files and tabs of the Files panel. Components read it with `useFiles`. */
 export class FilesStore extends Store<FilesState> {
   /** The paths of the files that the user has typed in since their last Apply. */
   readonly unapplied = new Set<string>();
+  readonly versions: VersionKeeper;
   /** The paths that have been on the laptop in this run. A file that `rm` removed stays removed. */
   private readonly written = new Set<string>();
   private readonly drafts: DraftStore;
-  private readonly errors: ErrorReporter;
-  private readonly saver: ClusterSaver;
   private readonly run: RunStore;
+  private readonly saver: ClusterSaver;
   private readonly session: SessionClient;
-  private readonly terminal: TerminalStore;
 
-  constructor({ drafts, errors, saver, run, session, terminal }: Dependencies) {
+  constructor(dependencies: Dependencies) {
     super({
       saved: {},
       samples: firstSamples,
       isListed: false,
       opened: [],
       chosen: undefined,
-      uploaded: [],
-      isUploadNew: false,
       reveal: undefined,
     });
-    this.drafts = drafts;
-    this.errors = errors;
-    this.saver = saver;
-    this.run = run;
-    this.session = session;
-    this.terminal = terminal;
-    this.refreshOnChange();
+    this.drafts = dependencies.drafts;
+    this.run = dependencies.run;
+    this.saver = dependencies.saver;
+    this.session = dependencies.session;
+    this.versions = new VersionKeeper(this, dependencies);
   }
 
   /** Every file as the editor shows it, by absolute path. */
   texts(): Texts {
     return textsOf(this.state, this.drafts.state);
+  }
+
+  textsByName(): Texts {
+    return byName(this.texts());
   }
 
   /** The absolute paths of the open tabs, in order. */
@@ -148,14 +142,6 @@ export class FilesStore extends Store<FilesState> {
     let path = pathOf('new.yaml');
     for (let number = 2; path in texts; number++) path = pathOf(`new-${number}.yaml`);
     this.open(path, '');
-  }
-
-  noteUploaded(names: readonly string[]): void {
-    this.setState({ uploaded: names, isUploadNew: true });
-  }
-
-  noteUploadApplied(): void {
-    this.setState({ isUploadNew: false });
   }
 
   showList(): void {
@@ -209,56 +195,62 @@ export class FilesStore extends Store<FilesState> {
     if (!opened.includes(path)) this.open(path);
     if (this.state.linked !== undefined) this.setState({ linked: undefined });
     this.unapplied.add(path);
-    if (text === (saved[path] ?? samples[path])) this.drafts.discard(path);
+
+    const base = saved[path] ?? samples[path];
+    if (!(path in this.drafts.state)) this.versions.bases.beginEdit(path, base ?? '');
+    if (text === base) this.drafts.discard(path);
     else this.drafts.write(path, text);
+  }
+
+  /**
+   * Call before writing these files, because a command may have changed one without finishing.
+   * Resolves to false if one did, whose unsaved text then has another name.
+   */
+  async areStillCurrent(paths: readonly string[]): Promise<boolean> {
+    const edited = paths.filter((path) => path in this.drafts.state);
+    // Asking takes a moment, in which a typed line could overtake the write.
+    if (edited.length === 0 || !this.versions.mayHaveChanged) return true;
+
+    const before = this.texts();
+    await this.refresh();
+    return edited.every((path) => path in this.drafts.state || this.texts()[path] === before[path]);
   }
 
   /** Rereads the laptop's disk. Drafts that match the saved text are discarded. */
   async refresh(): Promise<void> {
     const saved = (await this.session.query({ query: 'files' })) ?? {};
+    const before = this.state.saved;
     for (const path of Object.keys(saved)) this.written.add(path);
     this.setState({
       saved,
       opened: [...new Set([...this.state.opened, ...Object.keys(this.drafts.state)])],
     });
-    for (const [path, text] of Object.entries(this.drafts.state))
-      if (saved[path] === text) this.drafts.discard(path);
+    this.versions.compareWith(before);
   }
 
-  /** Undo reverts a save but not the typing, so an open file's text becomes unsaved again. */
-  private async keepUndoneText(): Promise<void> {
-    const { saved: before, opened } = this.state;
-    await this.refresh();
-    for (const path of opened) {
-      const text = before[path];
-      if (text !== undefined && !(path in this.drafts.state)) this.edit(path, text);
-    }
+  /** The editor follows the text to its new path. */
+  moveDraft(from: string, to: string): void {
+    this.drafts.move(from, to);
+    this.setState(({ opened, chosen }) => ({
+      opened: [...opened, to],
+      chosen: chosen === from ? to : chosen,
+    }));
   }
 
-  /**
-   * Refreshes after each input, finished command or editor change.
-   */
-  private refreshOnChange(): void {
-    this.session.onRestart(() => this.written.clear());
-    // A saved cluster or a link opens with the file that was last applied to it.
-    this.session.onRestart(({ inputs }) => {
-      const applied = inputs
-        .flatMap(({ command }) =>
-          command.do === 'run' && !isAutomatic(command.line) ? (command.file ?? []) : [],
-        )
-        .at(-1);
-      if (applied !== undefined && this.state.chosen === undefined && this.tabs().length === 0)
-        this.open(pathOf(applied.name));
-    });
-    this.run.subscribe(({ run, inputs }, before) => {
-      if (inputs === before.inputs && run === before.run) return;
-      // Fewer inputs mean an Undo, unless the saver is waiting for another cluster.
-      this.errors.catch(
-        inputs < before.inputs && this.saver.isPlaceShown ? this.keepUndoneText() : this.refresh(),
-      );
-    });
-    this.terminal.subscribe(({ busy, edits }, before) => {
-      if (busy !== before.busy || edits !== before.edits) this.errors.catch(this.refresh());
-    });
+  /** Call when another run is shown, before the saver hears of it. */
+  showRun({ inputs }: Run): void {
+    this.written.clear();
+    this.versions.followRestart(inputs);
+
+    // A saved cluster or a link opens with the file that it ends by saving, or else the last applied.
+    const applied = inputs
+      .flatMap(({ command }) =>
+        command.do === 'run' && !isAutomatic(command.line) ? (command.file ?? []) : [],
+      )
+      .at(-1);
+    const last = inputs.at(-1)?.command;
+    const file = last?.do === 'save' ? last.files.at(-1) : applied;
+    if (file !== undefined && this.state.chosen === undefined && this.tabs().length === 0)
+      this.open(pathOf(file.name));
   }
 }

@@ -1,7 +1,7 @@
 // Decides which controls the page shows during a lesson.
 import { controlsAt, hasTerminalAt } from '#lesson/controls.ts';
 import type { LessonControl } from '#lesson/lesson.ts';
-import { useLesson, useView } from '../use-page.ts';
+import { useLesson, useView } from './use-page.ts';
 
 /**
  * The controls that the open lesson has introduced. Undefined when all controls are shown: in free
@@ -23,5 +23,5 @@ export function useNeedsTerminal(): boolean {
 /** Whether Learn has the whole page. Writing a lesson records the cluster, so that stays in view. */
 export function useIsAtLearn(): boolean {
   const isAtShelf = useLesson(({ phase, shelf }) => phase === 'list' && shelf !== 'write');
-  return useView(({ card }) => card === 'lessons') && isAtShelf;
+  return useView(({ mode }) => mode === 'learn') && isAtShelf;
 }

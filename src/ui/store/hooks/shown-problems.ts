@@ -1,10 +1,10 @@
 // The part of the diagnosis that the user may see. It's hidden when a lesson leaves the diagnosis
 // to the learner.
 import { controlsAt } from '#lesson/controls.ts';
-import type { Problem } from '#scene/diagnosis/problem.ts';
-import type { ClusterHealth } from '#scene/diagnosis/health.ts';
-import { isWithoutPicture, type LessonState } from '../lesson/lesson-state.ts';
-import { useLesson, useApps } from '../use-page.ts';
+import type { Problem } from '#scene/judge/diagnosis/problem.ts';
+import type { ClusterHealth } from '#scene/judge/diagnosis/health.ts';
+import { isWithoutPicture, type LessonState } from '../lesson/lesson-store.ts';
+import { useLesson, useApps } from './use-page.ts';
 
 const none: readonly Problem[] = [];
 

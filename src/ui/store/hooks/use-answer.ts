@@ -2,8 +2,8 @@
 import { createContext, use, useEffect, useState } from 'react';
 import type { Answer } from '#session/answers.ts';
 import type { Query } from '#session/protocol.ts';
-import { isLive } from '../player/run-store.ts';
-import { usePage, useRun } from '../use-page.ts';
+import { isLive } from '../mirror/run-store.ts';
+import { usePage, useRun } from './use-page.ts';
 
 const everyRealMs = 700;
 

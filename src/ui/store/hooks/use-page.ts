@@ -1,24 +1,24 @@
 // Hooks that give components the page and its stores. A hook with a selector re-renders only when
 // the selected value changes.
 import { createContext, use } from 'react';
-import type { ElementId } from '#scene/story/story.ts';
-import type { Drafts } from './files/drafts.ts';
-import type { Page } from './page.ts';
-import { useStoreState } from './store.ts';
-import type { ApiProxyState } from './connection/api-proxy.ts';
-import type { AppsState } from './picture/apps-store.ts';
-import type { FilesState } from './files/files-store.ts';
-import type { FocusState } from './picture/focus-store.ts';
-import type { SaverState } from './saved/cluster-saver.ts';
-import type { LessonState } from './lesson/lesson-state.ts';
-import type { NoticeState } from './frame/notices.ts';
-import type { RunState } from './player/run-store.ts';
-import type { SceneState } from './picture/scene-store.ts';
-import type { Settings } from './frame/settings.ts';
-import { lightOf, type StoryState } from './activity/story-store.ts';
-import type { TerminalState } from './terminal/terminal-store.ts';
-import type { ViewState } from './frame/view-store.ts';
-import type { ActivityState } from './activity/activity-store.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
+import type { Drafts } from '../files/draft-store.ts';
+import type { Page } from '../page.ts';
+import { useStoreState } from '../base/store.ts';
+import type { ApiProxyState } from '../connection/api-proxy.ts';
+import type { AppsState } from '../connection/apps-store.ts';
+import type { FilesState } from '../files/files-store.ts';
+import type { FocusState } from '../workspace/focus-store.ts';
+import type { SaverState } from '../saver/cluster-saver.ts';
+import type { LessonState } from '../lesson/lesson-store.ts';
+import type { NoticeState } from '../base/notice-store.ts';
+import type { RunState } from '../mirror/run-store.ts';
+import type { SceneState } from '../mirror/scene-store.ts';
+import type { Settings } from '../base/settings-store.ts';
+import { lightOf, type StoryState } from '../mirror/story-store.ts';
+import type { TerminalState } from '../mirror/terminal-store.ts';
+import type { ViewState } from '../workspace/view-store.ts';
+import type { ActivityState } from '../mirror/activity-store.ts';
 
 /** `main.tsx` provides it around everything that it renders. */
 export const PageContext = createContext<Page | undefined>(undefined);
@@ -43,7 +43,7 @@ export function useScene<T>(select: (state: SceneState) => T): T {
   return useStoreState(usePage().scene, select);
 }
 
-/** Selects from the chosen picture and the application. */
+/** Selects from the application. */
 export function useApps<T>(select: (state: AppsState) => T): T {
   return useStoreState(usePage().apps, select);
 }
@@ -66,6 +66,12 @@ export function useTerminal<T>(select: (state: TerminalState) => T): T {
 /** Selects from the selection and the open panels. */
 export function useView<T>(select: (state: ViewState) => T): T {
   return useStoreState(usePage().view, select);
+}
+
+/** Whether a close-up has the picture's place. */
+export function useHasCloseUp(): boolean {
+  const isChosen = useView(({ closeUp }) => closeUp !== undefined);
+  return useApps(({ held }) => held !== undefined) || isChosen;
 }
 
 /** Selects from what the map has open. */

@@ -1,5 +1,4 @@
 // The course: its tracks, lessons and tasks, loaded on first use.
-import type { SavedStep } from '#lesson/attempt.ts';
 import type {
   Curriculum,
   Lesson,
@@ -11,8 +10,9 @@ import type {
 } from '#lesson/lesson.ts';
 import { tasksByLesson } from '#lesson/review.ts';
 import { maxSeed } from '#lesson/variants.ts';
-import type { Language } from '../frame/stored-settings.ts';
-import type { Progress } from './lesson-progress.ts';
+import type { Language } from '../../storage/settings.ts';
+import type { Progress } from '../../storage/progress.ts';
+import { isBegun } from '#lesson/attempt.ts';
 
 export interface Library {
   readonly tracks: readonly Track[];
@@ -121,10 +121,6 @@ export function lessonAfter(library: Library, lesson: Lesson): Lesson | undefine
 export function proseOf({ prose }: Lesson, language: string): LessonProse {
   return prose[language] ?? (Object.values(prose)[0] as LessonProse);
 }
-
-/** Whether the learner has done more than open it. */
-export const isBegun = (saved: SavedStep | undefined): boolean =>
-  saved !== undefined && (saved.place.step > 0 || (saved.work?.inputs.length ?? 0) > 0);
 
 /** The lesson that was left halfway, most recently if there are several, or else the first to do. */
 export function nextLessonId(

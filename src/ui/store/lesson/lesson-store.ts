@@ -1,20 +1,32 @@
 // The state of the lesson card, and the saved progress. The state machine in `lesson/machine.ts`
 // determines most of the state.
-import { betweenSteps, type Attempt, type AttemptState, type SavedStep } from '#lesson/attempt.ts';
+import {
+  betweenSteps,
+  type Attempt,
+  type AttemptState,
+  type SavedStep,
+  inputsOf,
+  isSameWork,
+} from '#lesson/attempt.ts';
 import { detailAt, partsOfDetail } from '#lesson/controls.ts';
-import type { Exam, Question } from '#lesson/exam.ts';
 import type { Lesson } from '#lesson/lesson.ts';
-import { mark, markFinished, reschedule } from '#lesson/marks.ts';
+import { mark, markFinished, reschedule, hadHelp } from '#lesson/marks.ts';
 import { dayMs } from '#lesson/on-call.ts';
 import type { SingleStep } from '#lesson/review.ts';
-import { say } from '../../i18n/say.ts';
-import type { SettingsStore } from '../frame/settings.ts';
+import type { SettingsStore } from '../base/settings-store.ts';
 import { importLibrary, ownTasks, type Library } from './lesson-library.ts';
-import { progressKey, readProgress, type Progress } from './lesson-progress.ts';
-import type { NoticeStore } from '../frame/notices.ts';
-import { Store } from '../store.ts';
-import type { WebStorage } from '../saved/web-storage.ts';
-import { clustersLabels } from '../../labels/clusters.ts';
+import { readProgress, type Progress, writeProgress } from '../../storage/progress.ts';
+import { Store } from '../base/store.ts';
+import type { PageStorage } from '../../storage/page-storage.ts';
+import { stored } from '../../storage/registry.ts';
+import {
+  attemptId,
+  isSolved,
+  scoreKey,
+  withScore,
+  type Exam,
+  type Question,
+} from '#lesson/exam.ts';
 
 /** The tabs of the course catalog. */
 export const shelves = ['course', 'tasks', 'onCall', 'exam', 'write'] as const;
@@ -107,6 +119,15 @@ export function isExamRunning(exam: Exam | undefined): exam is Exam {
   return exam !== undefined && Date.now() < exam.endsAtMs;
 }
 
+/** Where the learner is in a lesson, or in the exam's question with this index. */
+export function savedPlace({ left, exam }: Progress, id: string, question: number | undefined) {
+  return question === undefined ? left[id] : exam?.questions[question]?.saved;
+}
+
+export const variantOf = (id: string, { seed }: Attempt): string => `${id}:${seed}`;
+
+const maxEarlierWork = 3;
+
 function without<T>(all: Readonly<Record<string, T>>, id: string): Record<string, T> {
   return Object.fromEntries(Object.entries(all).filter(([other]) => other !== id));
 }
@@ -120,19 +141,18 @@ export function holdsTime({ step }: LessonState): boolean {
 }
 
 interface Dependencies {
-  readonly device: WebStorage;
-  readonly notices: NoticeStore;
   readonly settings: SettingsStore;
+  readonly storage: PageStorage;
 }
 
 /** `page.lesson`: the lesson card and the progress. Components read it with `useLesson`. */
 export class LessonStore extends Store<LessonState> {
-  private readonly device: WebStorage;
-  private readonly notices: NoticeStore;
   private readonly settings: SettingsStore;
-  private wasSaved = true;
+  private readonly storage: PageStorage;
+  /** Between the writes of the progress's two keys, they don't agree. */
+  private isWriting = false;
 
-  constructor({ device, notices, settings }: Dependencies) {
+  constructor({ settings, storage }: Dependencies) {
     super({
       ...noLesson,
       library: undefined,
@@ -141,11 +161,19 @@ export class LessonStore extends Store<LessonState> {
       isForeign: false,
       stepStartedMs: 0,
       printedBefore: 0,
-      progress: readProgress(device),
+      progress: readProgress(storage),
     });
-    this.device = device;
-    this.notices = notices;
     this.settings = settings;
+    this.storage = storage;
+    storage.subscribe((key) => {
+      if (!this.isWriting && [undefined, stored.course.key, stored.results.key].includes(key))
+        this.setState({ progress: this.latest });
+    });
+  }
+
+  /** The stored progress. Every change starts from it, because another tab may have just written. */
+  get latest(): Progress {
+    return readProgress(this.storage);
   }
 
   /** Fetches the course on the first call. Rejects if its chunk cannot be loaded. */
@@ -185,7 +213,7 @@ export class LessonStore extends Store<LessonState> {
 
   /** Updates the exam question at an index, and saves it. */
   changeQuestion(at: number, change: Partial<Question>): void {
-    const { exam } = this.state.progress;
+    const { exam } = this.latest;
     if (exam !== undefined)
       this.setProgress({
         exam: {
@@ -197,27 +225,75 @@ export class LessonStore extends Store<LessonState> {
       });
   }
 
+  /** Records one question's result. The last one gives the attempt its score. */
+  saveVerdict(id: string, at: number, result: Required<Pick<Question, 'verdict' | 'given'>>): void {
+    const progress = this.latest;
+    const before = progress.attempts.find((each) => attemptId(each) === id);
+    const question = before?.questions[at];
+    // Another tab may have graded it in the meantime.
+    if (before === undefined || question === undefined || question.verdict !== undefined) return;
+
+    const questions = before.questions.with(at, { ...question, ...result });
+    const graded = withScore({ ...before, questions });
+    const key = scoreKey(graded);
+    const score = graded.percent !== undefined && {
+      [key]: Math.max(graded.percent, progress.scores[key] ?? 0),
+    };
+    this.setProgress({
+      ...mark(progress, question.id, isSolved(result.verdict) ? 'alone' : 'missed', today()),
+      attempts: progress.attempts.map((each) => (each === before ? graded : each)),
+      scores: { ...progress.scores, ...score },
+    });
+  }
+
+  /** Keeps work that is being replaced. Beyond `maxEarlierWork`, the smallest is only in Clusters. */
+  setAside(id: string, saved: SavedStep): void {
+    const all = [saved, ...this.earlierWorkBut(id, saved)].toSorted(
+      (a, b) => b.place.step - a.place.step || inputsOf(b).length - inputsOf(a).length,
+    );
+    const earlierWork = { ...this.latest.earlierWork, [id]: all.slice(0, maxEarlierWork) };
+    this.setProgress({ earlierWork });
+  }
+
+  /** Call when the learner takes that work up again. */
+  takeBack(id: string, saved: SavedStep): void {
+    const earlierWork = { ...this.latest.earlierWork, [id]: this.earlierWorkBut(id, saved) };
+    this.setProgress({ earlierWork });
+  }
+
+  private earlierWorkBut(id: string, saved: SavedStep): readonly SavedStep[] {
+    return (this.latest.earlierWork[id] ?? []).filter((each) => !isSameWork(each, saved));
+  }
+
   /** Saves the learner's position in a lesson or in a question of the running exam. */
   savePlace(id: string, saved: SavedStep): void {
-    const { left, exam } = this.state.progress;
+    const { left, exam } = this.latest;
     const { question } = saved.attempt;
-    if (question === undefined)
-      return this.setProgress({ current: id, last: id, left: { ...left, [id]: saved } });
+    if (question === undefined) {
+      const helped = hadHelp(saved.attempt) ? [variantOf(id, saved.attempt)] : [];
+      return this.setProgress({
+        current: id,
+        last: id,
+        left: { ...left, [id]: saved },
+        helped: [...new Set([...this.latest.helped, ...helped])],
+      });
+    }
+
     if (!isExamRunning(exam) || exam.questions[question]?.id !== id) return;
     this.changeQuestion(question, { saved });
     this.setProgress({ current: examMark });
   }
 
-  /** Stores an attempt's record ID in its saved position. `question` is its index in an exam. */
-  saveRecord(id: string, question: number | undefined, record: string): void {
-    const { left, exam } = this.state.progress;
-    const saved = question === undefined ? left[id] : exam?.questions[question]?.saved;
-    if (saved !== undefined) this.savePlace(id, { ...saved, record });
+  /** Stores an attempt's record ID in its saved position. */
+  saveRecord(id: string, { question, seed }: Attempt, record: string): void {
+    const saved = savedPlace(this.latest, id, question);
+    if (saved !== undefined && saved.attempt.seed === seed && saved.record !== record)
+      this.savePlace(id, { ...saved, record });
   }
 
   /** Marks the lesson as done, and clears its saved position. */
   saveFinished(lesson: Lesson, attempt: Attempt): void {
-    const { progress } = this.state;
+    const progress = this.latest;
     const { id } = lesson;
     const solvedDays =
       attempt.day === undefined || attempt.usedShowMe === true ? [] : [attempt.day];
@@ -225,6 +301,12 @@ export class LessonStore extends Store<LessonState> {
       ...markFinished(this.withoutExerciseOf(id), lesson, attempt, today()),
       current: '',
       left: without(progress.left, id),
+      earlierWork: without(progress.earlierWork, id),
+      helped: progress.helped.filter((each) => each !== variantOf(id, attempt)),
+      doneFrom: {
+        ...progress.doneFrom,
+        [id]: Math.min(progress.doneFrom[id] ?? Infinity, attempt.firstStep ?? 0),
+      },
       rounds: { ...progress.rounds, [id]: (progress.rounds[id] ?? 0) + 1 },
       days: [...new Set([...progress.days, ...solvedDays])],
     });
@@ -237,7 +319,8 @@ export class LessonStore extends Store<LessonState> {
 
   /** Once a lesson's task has been tried, its schedule replaces that of the lesson's exercise. */
   private withoutExerciseOf(taskId: string): Progress {
-    const { library, progress } = this.state;
+    const { library } = this.state;
+    const progress = this.latest;
     const [lessonId = ''] =
       [...ownTasks(library, progress)].find(([, { id }]) => id === taskId) ?? [];
 
@@ -257,30 +340,14 @@ export class LessonStore extends Store<LessonState> {
 
   /** Decides when a step returns. `key` is its `reviewKey`. */
   saveReview(key: string, isPassed: boolean): void {
-    this.setProgress(reschedule(this.state.progress, key, isPassed, today()));
+    this.setProgress(reschedule(this.latest, key, isPassed, today()));
   }
 
-  /** Discards a lesson's unsaved text. */
-  forgetDrafts(id: string): void {
-    this.setProgress({ drafts: without(this.state.progress.drafts, id) });
-  }
-
-  /** Updates and stores the progress. Shows a notice when the browser starts rejecting writes. */
+  /** Updates and stores the progress. */
   setProgress(change: Partial<Progress>): void {
-    const progress = { ...this.state.progress, ...change };
-    this.setState({ progress });
-
-    const isSaved = this.device.write(progressKey, JSON.stringify(progress));
-    const isKnown = !this.wasSaved || this.notices.state.knowsOfUnsaved;
-    if (!isSaved && !isKnown) this.notices.showProblem(say(clustersLabels.progressUnsaved()));
-    this.wasSaved = isSaved;
-  }
-
-  /**
-   * Reloads the progress if `key` is its localStorage key, to avoid overwriting another tab's
-   * progress.
-   */
-  storageChanged(key: string | null): void {
-    if (key === progressKey) this.setState({ progress: readProgress(this.device) });
+    this.isWriting = true;
+    writeProgress(this.storage, { ...this.latest, ...change });
+    this.isWriting = false;
+    this.setState({ progress: this.latest });
   }
 }

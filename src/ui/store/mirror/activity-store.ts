@@ -1,8 +1,8 @@
 // The user's inputs and their results, as the session reports them.
 import type { Entry, Outcome } from '#session/protocol.ts';
-import { Store } from '../store.ts';
-import type { EventId } from '../types.ts';
-import type { Interval } from '#scene/timeline/model.ts';
+import { Store } from '../base/store.ts';
+import type { EventId } from '../base/types.ts';
+import type { Interval } from '#scene/judge/availability/timeline.ts';
 
 export interface ActivityState {
   /** Oldest first. */

@@ -1,8 +1,8 @@
 // Keeps the demo shop out of an embed's pictures (`demo=hidden`). It still runs, because the
 // cluster's history would be another one without it.
-import type { Call } from '#scene/causes/call.ts';
-import type { SceneRecord } from '#scene/history/records.ts';
-import { demoNamespace } from '#scene/view/subject.ts';
+import type { Call } from '#scene/model/causes/call.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
+import { demoNamespace } from '#scene/model/subject.ts';
 import { serviceOfTarget } from '#wire/address.ts';
 
 export class HiddenDemo {

@@ -2,11 +2,11 @@
 import type { Dot, Frame, ShownStory } from '#session/protocol.ts';
 import { say } from '../../i18n/say.ts';
 import type { RunStore } from './run-store.ts';
-import type { SceneStore } from '../picture/scene-store.ts';
-import type { StoryStore } from '../activity/story-store.ts';
+import type { SceneStore } from './scene-store.ts';
+import type { StoryStore } from './story-store.ts';
 import { span } from '../../i18n/format.ts';
-import type { NoticeStore } from '../frame/notices.ts';
-import type { ActivityStore } from '../activity/activity-store.ts';
+import type { NoticeStore } from '../base/notice-store.ts';
+import type { ActivityStore } from './activity-store.ts';
 import { pageLabels } from '../../labels/page.ts';
 
 /** With more pods than this, the scene changes at most once every `crowdGapMs`. */

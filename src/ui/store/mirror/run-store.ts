@@ -1,9 +1,9 @@
 // The run's playback state: the displayed moment, the end of the run, the speed and the timeline
 // markers.
 import type { Frame, Watched } from '#session/protocol.ts';
-import type { Moment } from '#scene/history/moments.ts';
+import type { Moment } from '#scene/record/moments.ts';
 import type { Run } from '#actions/run.ts';
-import { Store } from '../store.ts';
+import { Store } from '../base/store.ts';
 import { livePlayhead, trailingMs, type Playhead } from '#session/playback/playhead.ts';
 
 type Phase = 'starting' | 'live' | 'crashed' | 'unsupported';

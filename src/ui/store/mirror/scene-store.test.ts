@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { SceneRecord } from '#scene/history/records.ts';
+import type { SceneRecord } from '#scene/record/records.ts';
 import { object, pod } from '../../pictures/map/testing/literals.ts';
 import { SceneStore } from './scene-store.ts';
 

@@ -16,15 +16,15 @@ import type {
   TrafficRecord,
   WaitRecord,
   WireRecord,
-} from '#scene/history/records.ts';
-import { containerOfProcess } from '#scene/history/well-known.ts';
-import { podElementId, type ElementId } from '#scene/story/story.ts';
-import { Store } from '../store.ts';
+} from '#scene/record/records.ts';
+import { containerOfProcess } from '#scene/record/well-known.ts';
+import { podElementId, type ElementId } from '#scene/tell/story/story.ts';
+import { Store } from '../base/store.ts';
 import { HiddenDemo } from './hidden-demo.ts';
 import { isSystem } from './system-pods.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { rankRecords } from '#scene/view/subject.ts';
-import { factsOfRecords } from '#scene/facts/facts.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import { rankRecords } from '#scene/model/subject.ts';
+import { factsOfRecords } from '#scene/model/facts/facts.ts';
 
 export interface SceneState {
   readonly machines: ReadonlyMap<string, MachineRecord>;

@@ -1,9 +1,9 @@
 // The open story, as the session reports it.
 import type { Motion, ShownStory } from '#session/protocol.ts';
-import type { ElementId } from '#scene/story/story.ts';
-import type { EventId } from '../types.ts';
-import { Store } from '../store.ts';
-import type { Chapter } from '#scene/story/chapters.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
+import type { EventId } from '../base/types.ts';
+import { Store } from '../base/store.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
 
 export type StoryPicture = 'map' | 'close-up';
 

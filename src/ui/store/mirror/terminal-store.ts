@@ -2,7 +2,7 @@
 // the session; a button adds its equivalent shell command.
 import type { TerminalPlace } from '#actions/command.ts';
 import type { OpenEditor, TerminalOutput } from '#session/protocol.ts';
-import type { SceneStore } from '../picture/scene-store.ts';
+import type { SceneStore } from './scene-store.ts';
 import {
   feedPager,
   openLine,
@@ -11,7 +11,7 @@ import {
   type PagedText,
   type TerminalEntry,
 } from './terminal-screen.ts';
-import { Store } from '../store.ts';
+import { Store } from '../base/store.ts';
 
 /** `laptop` is that machine's first terminal, and `laptop#2` is its second. */
 export type TerminalId = string;
@@ -240,8 +240,8 @@ export class TerminalStore extends Store<TerminalState> {
    * Prints a button's equivalent shell command in the laptop's terminal, so that users can learn
    * the command for every action.
    */
-  showNote(text: string): void {
-    this.setState((state) => this.withEntry(state, 'laptop', 'note', text));
+  showNote(text: string, id: TerminalId = 'laptop'): void {
+    this.setState((state) => this.withEntry(state, id, 'note', text));
   }
 
   /** Echoes a line that no shell can read yet. Returns a function that removes the echo. */

@@ -1,24 +1,11 @@
-// Asks the session for the open entry's outcome, and opens and closes the Close-up tab.
-import { isWide } from '../../design/wide.ts';
+// Asks the session for the open entry's outcome, and reports each new fault that has a close-up.
 import { helloPath } from '../files/files-store.ts';
-import { frontOf, type Tab } from '../frame/tabs.ts';
-import type { Page } from '../page.ts';
-import type { EventId } from '../types.ts';
-import { isStepping } from './story-store.ts';
-
-/** Details, etcd and unapplied typing are what the user has chosen to look at. */
-function isUpperPaneInUse({ view, files }: Page): boolean {
-  const { recent, selected, enlarged, isCollapsed } = view.state;
-  const tabs: readonly Tab[] = ['files', 'browser', 'etcd', 'closeup'];
-  const front = frontOf(recent, selected === undefined ? tabs : [...tabs, 'details']);
-
-  if (isCollapsed || enlarged !== undefined) return true;
-  if (front === 'files') return files.unapplied.has(files.state.chosen ?? helloPath);
-  return front === 'details' || front === 'etcd';
-}
+import type { EventId } from '../base/types.ts';
+import { isStepping } from '../mirror/story-store.ts';
+import type { Stores } from './stores.ts';
 
 /** A command that changes nothing, such as a double click's second Apply, leaves the playing entry open. */
-function keepPlayingEntry({ activity, run, story }: Page): void {
+function keepPlayingEntry({ activity, run, story }: Stores): void {
   let kept: { readonly root: EventId; readonly instead: EventId } | undefined;
 
   const update = () => {
@@ -43,9 +30,8 @@ function keepPlayingEntry({ activity, run, story }: Page): void {
   story.subscribe((now, before) => now.motion?.root !== before.motion?.root && update());
 }
 
-/** Call once, before the first run starts. */
-export function followActivity(page: Page): void {
-  const { activity, session, story, view } = page;
+export function followActivity(page: Stores): void {
+  const { activity, files, session, story, view } = page;
 
   keepPlayingEntry(page);
 
@@ -59,16 +45,14 @@ export function followActivity(page: Page): void {
     const isNew = root > latestKnown;
     latestKnown = Math.max(latestKnown, root);
 
-    const hasTab = page.can.showActivity && page.lesson.state.phase === 'list' && isWide();
     // Step through has a close-up of its own.
-    if (isNew && hasTab && !isStepping(story.state)) view.openCloseUp(!isUpperPaneInUse(page));
+    if (!isNew || isStepping(story.state)) return;
+
+    const hasUnappliedText = files.unapplied.has(files.state.chosen ?? helloPath);
+    view.report({ type: 'faultInjected', hasUnappliedText });
   });
 
-  story.subscribe((now, before) => isStepping(now) && !isStepping(before) && view.closeCloseUp());
   page.run.subscribe((now, before) => {
-    if (now.run === before.run) return;
-
-    latestKnown = now.moments.at(-1)?.id ?? 0;
-    view.closeCloseUp();
+    if (now.run !== before.run) latestKnown = now.moments.at(-1)?.id ?? 0;
   });
 }

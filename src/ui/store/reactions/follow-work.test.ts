@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
-import type { ChosenFocus } from '#scene/map/choose-focus.ts';
-import { controlPlaneId, namespaceId, noFocus, rowId } from '#scene/map/focus.ts';
+import type { ChosenFocus } from '#scene/draw/map/choose-focus.ts';
+import { controlPlaneId, namespaceId, noFocus, rowId } from '#scene/draw/map/focus.ts';
 import type { Motion, ShownStory } from '#session/protocol.ts';
-import { findOnMap } from './show-on-map.ts';
+import { findOnMap } from '../commands/show-on-map.ts';
 import { fakePage } from '../testing/fake-page.ts';
 
 const web = rowId('Deployment', 'default', 'web');

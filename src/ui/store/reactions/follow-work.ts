@@ -1,39 +1,22 @@
 // Tells the map what the latest input needs room for, and sets its view while a story is open.
-import type { ChosenFocus } from '#scene/map/choose-focus.ts';
-import { controlPlaneId } from '#scene/map/focus.ts';
-import type { Address } from '../start/address.ts';
-import type { ErrorReporter } from '../errors.ts';
-import type { FocusStore } from './focus-store.ts';
-import type { LessonStore } from '../lesson/lesson-state.ts';
-import type { RunStore } from '../player/run-store.ts';
-import type { SceneStore } from './scene-store.ts';
-import type { SessionClient } from '../connection/session-client.ts';
-import type { StoryState, StoryStore } from '../activity/story-store.ts';
-import type { EventId } from '../types.ts';
-
-interface Dependencies {
-  readonly address: Address;
-  readonly errors: ErrorReporter;
-  readonly focus: FocusStore;
-  readonly lesson: LessonStore;
-  readonly run: RunStore;
-  readonly scene: SceneStore;
-  readonly session: SessionClient;
-  readonly story: StoryStore;
-}
+import type { ChosenFocus } from '#scene/draw/map/choose-focus.ts';
+import { controlPlaneId } from '#scene/draw/map/focus.ts';
+import type { StoryState } from '../mirror/story-store.ts';
+import type { EventId } from '../base/types.ts';
+import type { Stores } from './stores.ts';
 
 const controlPlanePart = /^part:.*\/(etcd|kube-(apiserver|scheduler|controller-manager))$/;
 
 const rootOf = ({ openStory }: StoryState) => openStory?.story.root;
 
 /** A lesson's steps and an embed's author have chosen their picture. Tasks and incidents haven't. */
-function isDirected({ address, lesson }: Dependencies): boolean {
+function isDirected({ address, lesson }: Stores): boolean {
   const { phase, lesson: open } = lesson.state;
   const isTaught = phase !== 'list' && (open?.task ?? open?.incident) === undefined;
   return isTaught || address.embed !== undefined;
 }
 
-function makeRoom({ focus, scene, story }: Dependencies, chosen: ChosenFocus): void {
+function makeRoom({ focus, scene, story }: Stores, chosen: ChosenFocus): void {
   const { machines, faults } = scene.state;
   const hasFault = faults.size > 0 || [...machines.values()].some(({ on }) => !on);
   const isStepping = story.state.openStory !== undefined;
@@ -46,7 +29,7 @@ function makeRoom({ focus, scene, story }: Dependencies, chosen: ChosenFocus): v
 }
 
 /** A manifest's objects are written one by one. The map waits for the last, so that it moves once. */
-function followInputs(page: Dependencies): void {
+function followInputs(page: Stores): void {
   const { story, session, errors } = page;
   let awaited: EventId | undefined;
 
@@ -72,7 +55,7 @@ function followInputs(page: Dependencies): void {
   session.onOutput(({ kind }) => kind === 'exit' && errors.catch(ask()));
 }
 
-function followSteps(page: Dependencies): void {
+function followSteps(page: Stores): void {
   const { focus, story, session, errors } = page;
   let shown: EventId | undefined;
 
@@ -103,8 +86,7 @@ function followSteps(page: Dependencies): void {
   });
 }
 
-/** Call once for a page. */
-export function followWork(page: Dependencies): void {
+export function followWork(page: Stores): void {
   const { focus, run, lesson } = page;
   followInputs(page);
   followSteps(page);

@@ -6,19 +6,23 @@ const lockTimeoutMs = 500;
 /** If the browser hasn't responded to a request within this time, it's treated as denied. */
 const answerTimeoutMs = 5000;
 
-const lockName = (id: string): string => `terrarium.cluster.${id}`;
-
 /**
  * Reference-counts the claims on each record. Every successful `take` and every `add` needs a
  * matching `drop`.
  */
 export class Claims {
   private readonly locks: LockManager | undefined;
+  private readonly prefix: string;
   private readonly claimed = new Map<string, { count: number; readonly release: () => void }>();
 
   /** Web Locks aren't available over plain HTTP. In that case, every claim succeeds. */
-  constructor(locks: LockManager | undefined) {
+  constructor(locks: LockManager | undefined, prefix: string) {
     this.locks = locks;
+    this.prefix = prefix;
+  }
+
+  private lockName(id: string): string {
+    return `${this.prefix}terrarium.cluster.${id}`;
   }
 
   /** Whether a claim locks out other tabs. */
@@ -53,7 +57,7 @@ export class Claims {
         });
       };
 
-      locks.request(lockName(id), options, hold).catch(() => resolve(false));
+      locks.request(this.lockName(id), options, hold).catch(() => resolve(false));
     });
   }
 
@@ -70,7 +74,7 @@ export class Claims {
 
     const released = new Promise<void>((release) => this.claimed.set(id, { count: 1, release }));
     // A browser that blocks locks also blocks storage, and the failed write will notify the user.
-    this.locks?.request(lockName(id), () => released).catch(() => undefined);
+    this.locks?.request(this.lockName(id), () => released).catch(() => undefined);
   }
 
   drop(id: string): void {

@@ -1,11 +1,11 @@
-import { Browser, linesOf, settle, type Tab } from './testing/browser.ts';
+import { Browser, linesOf, settle, type Tab } from '../../storage/testing/browser.ts';
 import fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { Run } from '#actions/run.ts';
 import { newRun } from '#session/run/opening.ts';
-import { savedCluster, type SavedCluster } from './saved-cluster.ts';
+import { savedCluster, type SavedCluster } from '../../storage/saved-cluster.ts';
 import { nextRedo } from './future.ts';
-import { database } from './database.ts';
+import { database } from '../../storage/database.ts';
 
 const withLines = (run: Run, ...lines: string[]): Run => ({
   ...run,
@@ -38,7 +38,7 @@ describe('the saver', () => {
 
     const id = first.saver.sourceRecord ?? '';
     const stale = { ...savedCluster({ run: link, atMs: 0 }), savedAt: 1 };
-    browser.device.write('terrarium.stash', JSON.stringify({ [id]: stale }));
+    browser.device.setItem('terrarium.stash', JSON.stringify({ [id]: stale }));
 
     const read = vi.spyOn(database, 'read').mockRejectedValue(new Error('denied'));
     const second = await browser.visit();
@@ -167,7 +167,7 @@ describe('the saver', () => {
 
     const newer = { ...old, run: { ...link, version: 99 } };
     await database.write('newer', newer);
-    browser.device.write('terrarium.last', 'newer');
+    browser.device.setItem('terrarium.last', 'newer');
     (await browser.visit()).enter('fresh');
     expect(await database.read('newer')).toEqual({
       id: 'newer',

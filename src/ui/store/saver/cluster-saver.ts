@@ -10,28 +10,40 @@
 // Invariants: a cluster gets a record only at the user's first input or keypress. A tab updates
 // only records that it has claimed, and otherwise starts a new one. Saved inputs are never dropped:
 // after an Undo they're kept for Redo (`future`), and a new input moves them to a record of their
-// own.
+// own. So does Continue from here (`lineage.ts`), with the history that it leaves.
 import type { RecordedInput, Run } from '#actions/run.ts';
-import type { Drafts } from '../files/drafts.ts';
+import type { Fork } from '#session/protocol.ts';
+import { sameData } from '#scene/record/diff.ts';
 import { Claims } from './claims.ts';
-import { beginsWith } from './future.ts';
+import { beginsWith, hasSameInputs } from './future.ts';
+import {
+  findRedone,
+  hasOwnInputs,
+  noLineage,
+  otherSideOf,
+  reopened,
+  withForkUndone,
+} from './lineage.ts';
 import { nextOwnership, noRecord, type OwnershipChange } from './ownership.ts';
 import { nextPlayback, replaying, type Playback } from './playback.ts';
 import {
   savedCluster,
+  type Lineage,
   type SavedAttempt,
   type RunPosition,
   type SavedCluster,
   type Snapshot,
   type TabNote,
   type ClusterTarget,
-} from './saved-cluster.ts';
-import { loadSchemas, database } from './database.ts';
-import type { WebStorage } from './web-storage.ts';
+  type Drafts,
+} from '../../storage/saved-cluster.ts';
+import { loadSchemas, database, type StoredRecord } from '../../storage/database.ts';
 import { Writer, type Unsaved } from './writer.ts';
-import { Store } from '../store.ts';
-import type { ErrorReporter } from '../errors.ts';
+import { Store } from '../base/store.ts';
+import type { ErrorReporter } from '../base/errors.ts';
 import type { SavedCaptions } from '#scripted/edit-script.ts';
+import type { PageStorage } from '../../storage/page-storage.ts';
+import { playingMark, stored } from '../../storage/registry.ts';
 
 /**
  * `own` is the user's own cluster. `practice` (a predefined disaster) and `lesson` replace it
@@ -49,6 +61,7 @@ export interface SaverState {
   readonly unsaved: Unsaved;
   /** The displayed run, including the inputs that were undone. */
   readonly future: RunPosition | undefined;
+  readonly lineage: Lineage;
   readonly shown: ShownCluster | undefined;
 }
 
@@ -80,21 +93,11 @@ export interface OpenedCluster {
 export interface Dependencies {
   readonly errors: Pick<ErrorReporter, 'catch'>;
   readonly locks: LockManager | undefined;
-  /** Shared by all tabs. */
-  readonly device: WebStorage;
-  readonly tab: WebStorage;
+  readonly storage: PageStorage;
   readonly showDrafts: (drafts: Drafts) => void;
   /** Called when an abandoned run has been saved as its own record. */
   readonly onBranch?: () => void;
 }
-
-const noteKey = 'terrarium.tab';
-const lastKey = 'terrarium.last';
-/**
- * Set while a visible tab runs the cluster. A tab removes it when it closes or reloads, but not if
- * it crashes.
- */
-const playingKey = (id = 'practice'): string => `terrarium.playing.${id}`;
 
 const newId = (): string => crypto.getRandomValues(new BigUint64Array(2)).join('-');
 
@@ -122,6 +125,9 @@ const newVisit = (number: number): Visit => ({
 const recordIdOf = (target: ClusterTarget | undefined) =>
   typeof target === 'string' ? target : undefined;
 
+export const canRedo = ({ future, lineage }: SaverState): boolean =>
+  future !== undefined || lineage.undoneForks.length > 0;
+
 /** `page.saver`. Components read it with `useSaved`. */
 export class ClusterSaver extends Store<SaverState> {
   private readonly dependencies: Dependencies;
@@ -144,11 +150,12 @@ export class ClusterSaver extends Store<SaverState> {
       returnTo: undefined,
       unsaved: new Map(),
       future: undefined,
+      lineage: noLineage,
       shown: undefined,
     });
     this.dependencies = dependencies;
-    this.claims = new Claims(dependencies.locks);
-    this.writer = new Writer(this.claims, dependencies.device, (unsaved) =>
+    this.claims = new Claims(dependencies.locks, dependencies.storage.prefix);
+    this.writer = new Writer(this.claims, dependencies.storage, (unsaved) =>
       this.setState({ unsaved }),
     );
   }
@@ -167,12 +174,12 @@ export class ClusterSaver extends Store<SaverState> {
   }
   /** False on a first visit, which therefore doesn't wait for the database. */
   get hasSavedWork(): boolean {
-    const { device, tab } = this.dependencies;
-    return (tab.read(noteKey) ?? device.read(lastKey)) !== undefined;
+    const { storage } = this.dependencies;
+    return (storage.read(stored.tabNote) ?? storage.read(stored.lastCluster)) !== undefined;
   }
   /** Whether the last tab that ran a lesson or a disaster crashed. */
   get isPracticeSuspect(): boolean {
-    return this.dependencies.device.read(playingKey()) !== undefined;
+    return this.dependencies.storage.read(playingMark()) !== undefined;
   }
 
   // ------------------------------------------------------------ switching clusters
@@ -186,9 +193,9 @@ export class ClusterSaver extends Store<SaverState> {
 
     await this.writer.unstash();
 
-    const stored = (await loadSchemas()).readNote(this.dependencies.tab.readJson(noteKey));
+    const found = (await loadSchemas()).readNote(this.dependencies.storage.read(stored.tabNote));
     // A user who returns from a link to the plain URL wants their own cluster.
-    const note = isReload || typeof stored?.shown === 'string' ? stored : undefined;
+    const note = isReload || typeof found?.shown === 'string' ? found : undefined;
     if (isReload) this.ownIds = new Set(note?.ownIds);
 
     const last = this.chooseLastCluster(note);
@@ -210,7 +217,7 @@ export class ClusterSaver extends Store<SaverState> {
         return { target: shown, purpose: isPractice ? 'practice' : 'own', isThisTabs: true };
     }
 
-    const target = this.dependencies.device.read(lastKey);
+    const target = this.dependencies.storage.read(stored.lastCluster);
     return target === undefined ? undefined : { target, purpose: 'own', isThisTabs: false };
   }
 
@@ -269,12 +276,15 @@ export class ClusterSaver extends Store<SaverState> {
     this.visit.name = cluster.name;
     this.visit.captions = cluster.captions;
     this.visit.attempt = cluster.attempt;
-    this.setState({ future: cluster.future });
+    this.setState({
+      future: cluster.future,
+      lineage: cluster.lineage === undefined ? noLineage : reopened(cluster.lineage),
+    });
     this.showDrafts(cluster.drafts);
     this.visit.crashedLastTime =
-      (isHeld || !mayWrite) && this.dependencies.device.read(playingKey(target)) !== undefined;
+      (isHeld || !mayWrite) && this.dependencies.storage.read(playingMark(target)) !== undefined;
     if (isHeld) this.changeOwnership({ type: 'claimed', id: target });
-    if (purpose !== 'lesson') this.dependencies.device.write(lastKey, target);
+    if (purpose !== 'lesson') this.dependencies.storage.write(stored.lastCluster, target);
     this.saveTabNote();
     return { place, isElsewhere: mayWrite && !isHeld, crashedLastTime: this.visit.crashedLastTime };
   }
@@ -296,7 +306,7 @@ export class ClusterSaver extends Store<SaverState> {
     this.visit = newVisit(this.visit.number + 1);
     this.changeOwnership({ type: 'opened', id: recordIdOf(target) });
     this.playback = replaying(place);
-    this.setState({ purpose, returnTo, future: undefined });
+    this.setState({ purpose, returnTo, future: undefined, lineage: noLineage });
   }
 
   /** Saves the held record and releases its claim. Further work goes to a new record. */
@@ -317,6 +327,7 @@ export class ClusterSaver extends Store<SaverState> {
     this.visit.attempt = undefined;
     this.visit.number++;
     this.setState({ purpose: 'practice', future: undefined });
+    this.changeLineage({ undoneForks: [] });
     this.saveTabNote();
   }
 
@@ -331,6 +342,11 @@ export class ClusterSaver extends Store<SaverState> {
 
   /** Restarts the same cluster, after a crash, for a lesson step, or without its idle tail. */
   retry(place: RunPosition): void {
+    if (this.place !== undefined && !hasSameInputs(this.place.run, place.run)) {
+      this.saveUndoneForks();
+      this.changeLineage({ forks: [] });
+    }
+
     this.keepLeftRun(place.run);
     this.playback = replaying(place);
     this.save();
@@ -347,10 +363,10 @@ export class ClusterSaver extends Store<SaverState> {
   }
 
   /**
-   * Call when the worker shows `run`: either the awaited run, or the displayed one after an Undo or
-   * an input in the past. `leftOut` is the number of inputs that it couldn't replay.
+   * Call when the worker shows `run`: either the awaited run, or the displayed one after an Undo, a
+   * Redo or a fork. `leftOut` is the number of inputs that it couldn't replay.
    */
-  runRestarted(run: Run, atMs: number, leftOut = 0): void {
+  runRestarted(run: Run, atMs: number, leftOut = 0, forks: readonly Fork[] = []): void {
     const hasRecord = this.state.recordId !== undefined;
     const next = nextPlayback(this.playback, { type: 'restarted', run, atMs, leftOut, hasRecord });
     if (next === undefined) return;
@@ -360,11 +376,7 @@ export class ClusterSaver extends Store<SaverState> {
       // Stop writing to the record, so that it keeps the inputs that this version can't replay.
       if (leftOut > 0) this.releaseRecord();
       this.playback = next;
-    } else {
-      this.keepLeftRun(run);
-      this.playback = next;
-      this.save();
-    }
+    } else this.travel(run, forks, next);
 
     this.saveTabNote();
   }
@@ -377,12 +389,7 @@ export class ClusterSaver extends Store<SaverState> {
     const next = nextPlayback(this.playback, { type: 'input', input });
     if (next === undefined) return;
 
-    const { future } = this.state;
-    if (future !== undefined) {
-      this.setState({ future: undefined });
-      this.saveBranch(future);
-    }
-
+    this.saveUndone();
     this.playback = next;
     if (this.visit.scriptedInputs > 0) this.visit.scriptedInputs--;
     else if (isUrgent || this.state.recordId === undefined) this.saveWork();
@@ -393,6 +400,11 @@ export class ClusterSaver extends Store<SaverState> {
     if (drafts === this.drafts) return;
     this.drafts = drafts;
     this.saveWork();
+  }
+
+  /** Gives the cluster a record if it has unsaved text, which its tab's note can't hold. */
+  keepDrafts(): void {
+    if (Object.keys(this.drafts).length > 0) this.saveWork();
   }
 
   /** The captions that the user wrote for this cluster's figure in Share. */
@@ -439,6 +451,77 @@ export class ClusterSaver extends Store<SaverState> {
     this.saveTabNote();
   }
 
+  /** The cluster was made from another one's objects and files. */
+  noteCopy(): void {
+    this.changeLineage({ isCopy: true });
+  }
+
+  // ------------------------------------------------------------ Undo, Redo and forks
+
+  private travel(run: Run, forks: readonly Fork[], next: Playback): void {
+    const { lineage, future } = this.state;
+    const left = this.place as RunPosition;
+    const added = forks[lineage.forks.length];
+    const undone = lineage.forks[forks.length];
+
+    // Like an input, it's work that a reload must not take back.
+    const isWork = (added ?? undone) !== undefined || !hasSameInputs(left.run, run);
+    if (isWork) this.claimRecord();
+
+    if (added !== undefined) this.addFork(added, run);
+    else if (undone === undefined) this.keepLeftRun(run);
+    else this.setState({ future: undefined, lineage: withForkUndone(lineage, future ?? left) });
+
+    this.playback = next;
+    this.save();
+    if (undone?.record !== undefined)
+      this.dependencies.errors.catch(this.removeBranch(undone.record));
+  }
+
+  private addFork(fork: Fork, run: Run): void {
+    const { lineage, future } = this.state;
+    const redone = future === undefined ? findRedone(lineage, fork) : undefined;
+    if (redone !== undefined && beginsWith(redone.run, run)) {
+      this.setState({ future: hasOwnInputs(redone) ? otherSideOf(redone) : undefined });
+      this.changeLineage({ undoneForks: lineage.undoneForks.slice(0, -1) });
+    } else this.saveUndone();
+
+    const record = hasOwnInputs(fork) ? this.saveBranch(otherSideOf(fork)) : undefined;
+    this.changeLineage({ forks: [...lineage.forks, { ...fork, record }] });
+  }
+
+  /** Moves what Redo could repeat to records of its own. */
+  private saveUndone(): void {
+    const { future } = this.state;
+    this.saveUndoneForks();
+    if (future === undefined) return;
+
+    this.setState({ future: undefined });
+    this.saveBranch(future);
+  }
+
+  private saveUndoneForks(): void {
+    const { undoneForks } = this.state.lineage;
+    if (undoneForks.length === 0) return;
+
+    this.changeLineage({ undoneForks: [] });
+    for (const fork of undoneForks.filter(hasOwnInputs)) this.saveBranch(otherSideOf(fork));
+  }
+
+  /** Removes the record of a history that this cluster has again, unless the user has used it. */
+  private async removeBranch(id: string): Promise<void> {
+    const { name } = this.visit;
+    const { cluster } = await database.read(id).catch(() => ({ cluster: undefined }));
+    const isUnused = cluster?.isBranch === true && cluster.name === name;
+    if (isUnused && this.state.unsaved.size === 0 && id !== this.state.recordId)
+      await this.remove(id);
+  }
+
+  private changeLineage(change: Partial<Lineage>): void {
+    const lineage = { ...this.state.lineage, ...change };
+    if (!sameData(lineage, this.state.lineage)) this.setState({ lineage });
+  }
+
   // ------------------------------------------------------------ writing
 
   /**
@@ -455,26 +538,46 @@ export class ClusterSaver extends Store<SaverState> {
     if (!isContained && !isAhead) this.saveBranch(left, next);
   }
 
-  private saveBranch(place: RunPosition, next?: Run): void {
+  /** Returns the new record's id. */
+  private saveBranch(place: RunPosition, next?: Run): string | undefined {
     // Without a record, the inputs came from a link or a story, so there is no work to save.
-    if (this.ownership.phase === 'unsaved') return;
+    if (this.ownership.phase === 'unsaved') return undefined;
 
+    const id = newId();
     const branch = { ...savedCluster(place, {}, this.visit.name), isBranch: true };
-    this.dependencies.errors.catch(this.add(branch));
+    this.dependencies.errors.catch(this.add(branch, undefined, id));
+    this.copyOutline(this.ownership.id, id, place.run).catch(() => undefined);
 
     // A lesson's step may start another cluster, and then the user hasn't gone back anywhere.
     if (next === undefined || next.preset === place.run.preset) this.dependencies.onBranch?.();
+    return id;
+  }
+
+  /** Gives a branch its apps and thumbnail for Clusters, if the last snapshot is of its history. */
+  private async copyOutline(from: string, to: string, { inputs }: Run): Promise<void> {
+    const snapshot = await database.readSnapshot(from);
+    if (snapshot?.lastInput === undefined) return;
+
+    const { lastInput, workloads, thumbnail } = snapshot;
+    if (inputs[lastInput.index]?.atMs === lastInput.atMs)
+      await database.writeSnapshot(to, { lastInput, workloads, thumbnail });
   }
 
   private saveWork(): void {
     if (this.place === undefined) return;
-    if (this.ownership.phase !== 'held') this.claimNewRecord();
-
-    if (this.state.purpose !== 'lesson') this.dependencies.device.write(lastKey, this.ownership.id);
+    this.claimRecord();
     this.save();
   }
 
+  private claimRecord(): void {
+    if (this.ownership.phase !== 'held') this.claimNewRecord();
+    if (this.state.purpose !== 'lesson')
+      this.dependencies.storage.write(stored.lastCluster, this.ownership.id);
+  }
+
   private claimNewRecord(): void {
+    if (this.ownership.phase === 'loaded') this.noteCopy();
+
     // From now on, the crash mark goes under the record's id.
     this.markPlaying(false);
 
@@ -496,8 +599,9 @@ export class ClusterSaver extends Store<SaverState> {
   private currentWork(): SavedCluster | undefined {
     const { place, drafts, visit } = this;
     const { future } = this.state;
+    const lineage = this.state.lineage === noLineage ? {} : { lineage: this.state.lineage };
     const { name, attempt, captions } = visit;
-    return place && { ...savedCluster(place, drafts, name), future, attempt, captions };
+    return place && { ...savedCluster(place, drafts, name), future, attempt, captions, ...lineage };
   }
 
   /** Writes the held record. */
@@ -546,9 +650,9 @@ export class ClusterSaver extends Store<SaverState> {
       isPractice: purpose !== 'own',
       ownIds: [...this.ownIds],
     };
-    this.dependencies.tab.write(
-      noteKey,
-      (note.shown ?? returnTo) === undefined ? undefined : JSON.stringify(note),
+    this.dependencies.storage.write(
+      stored.tabNote,
+      (note.shown ?? returnTo) === undefined ? undefined : note,
     );
     this.markPlaying(this.isVisible);
 
@@ -559,7 +663,7 @@ export class ClusterSaver extends Store<SaverState> {
     this.setState({ shown: { visit: this.visit.number, target, purpose, address } });
   }
 
-  /** Sets or removes the mark by which the next visit detects a crash (see `playingKey`). */
+  /** Sets or removes the mark by which the next visit detects a crash (see `playingMark`). */
   private markPlaying(isPlaying: boolean): void {
     const { recordId, purpose } = this.state;
     if (this.place === undefined || (recordId === undefined && purpose === 'own')) return;
@@ -567,14 +671,24 @@ export class ClusterSaver extends Store<SaverState> {
     const id = purpose === 'lesson' ? undefined : recordId;
     // After a crash, the mark stays until the record has been replayed successfully.
     const isSuspect = this.visit.crashedLastTime && id !== undefined;
-    this.dependencies.device.write(playingKey(id), isPlaying || isSuspect ? 'yes' : undefined);
+    this.dependencies.storage.write(playingMark(id), isPlaying || isSuspect ? 'yes' : undefined);
   }
 
   // ------------------------------------------------------------ Clusters
 
+  /** Every record, newest first, in the version that `open` would open, also if storage is full. */
+  async list(): Promise<readonly StoredRecord[]> {
+    const saved = await database.list();
+    const { unsaved } = this.state;
+    const refused = [...unsaved].map(([id, cluster]) => ({ id, cluster, stored: cluster }));
+    return [
+      ...refused.toSorted((a, b) => b.cluster.savedAt - a.cluster.savedAt),
+      ...saved.filter(({ id }) => !unsaved.has(id)),
+    ];
+  }
+
   /** Stores a cluster as a new record, and returns its id. */
-  async add(cluster: SavedCluster, snapshot?: Snapshot): Promise<string> {
-    const id = newId();
+  async add(cluster: SavedCluster, snapshot?: Snapshot, id = newId()): Promise<string> {
     this.ownIds.add(id);
     if (snapshot !== undefined) await database.writeSnapshot(id, snapshot);
     await this.writer.write(id, cluster);
@@ -599,7 +713,7 @@ export class ClusterSaver extends Store<SaverState> {
       if (id === this.state.recordId) this.releaseRecord();
       this.writer.dropPending(id);
       this.forgetRecord(id);
-      this.dependencies.device.write(playingKey(id), undefined);
+      this.dependencies.storage.write(playingMark(id), undefined);
       await database.remove(id);
     });
   }
@@ -614,8 +728,8 @@ export class ClusterSaver extends Store<SaverState> {
   private forgetRecord(id: string): void {
     this.changeOwnership({ type: 'forgotten', id });
     if (this.state.returnTo === id) this.setState({ returnTo: undefined });
-    if (this.dependencies.device.read(lastKey) === id)
-      this.dependencies.device.write(lastKey, undefined);
+    if (this.dependencies.storage.read(stored.lastCluster) === id)
+      this.dependencies.storage.write(stored.lastCluster, undefined);
     this.saveTabNote();
   }
 }

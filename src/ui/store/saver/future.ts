@@ -1,8 +1,7 @@
-// Pure functions for Redo. A run's future is the longer run that the user left through an Undo or
-// an action in the past.
+// Pure functions for Redo. A run's future is the longer run that the user left through an Undo.
 import { startsUndoStep } from '#actions/undo-step.ts';
 import type { RecordedInput, Run } from '#actions/run.ts';
-import type { RunPosition } from './saved-cluster.ts';
+import type { RunPosition } from '../../storage/saved-cluster.ts';
 
 /**
  * The worker sends copies, and may drop a request's body, so this compares only an input's time,
@@ -23,6 +22,9 @@ export function beginsWith(run: Run, start: Run): boolean {
 
   return isSameCluster && start.inputs.every(isShared);
 }
+
+export const hasSameInputs = (a: Run, b: Run): boolean =>
+  a.inputs.length === b.inputs.length && beginsWith(a, b);
 
 /** The run after one Redo: `run` plus one action and any files that it downloaded. */
 export function nextRedo(run: Run, future: RunPosition): RunPosition {

@@ -3,7 +3,7 @@
 //   none --replay--> replaying --restarted--> live --input, time, restarted--> live
 //                        ^---------replay-------'
 import type { RecordedInput, Run } from '#actions/run.ts';
-import type { RunPosition } from './saved-cluster.ts';
+import type { RunPosition } from '../../storage/saved-cluster.ts';
 
 export type Playback =
   | { readonly phase: 'none'; readonly place?: undefined }

@@ -1,5 +1,5 @@
 // The UI text for saved work.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const savedTexts = defineTexts('kept', {
   redo: 'Redo',

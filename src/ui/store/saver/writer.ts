@@ -2,32 +2,27 @@
 // succeeds.
 import * as v from 'valibot';
 import type { Claims } from './claims.ts';
-import type { SavedCluster } from './saved-cluster.ts';
-import { loadSchemas, database } from './database.ts';
-import type { WebStorage } from './web-storage.ts';
+import type { SavedCluster } from '../../storage/saved-cluster.ts';
+import { loadSchemas, database } from '../../storage/database.ts';
+import type { PageStorage } from '../../storage/page-storage.ts';
+import { stored } from '../../storage/registry.ts';
 
 /** The records that the browser refused to store, by id. */
 export type Unsaved = ReadonlyMap<string, SavedCluster>;
 
-/**
- * A browser drops the IndexedDB writes of a closing page, so pending records are also stashed in
- * localStorage, which is synchronous.
- */
-const stashKey = 'terrarium.stash';
-
 /** The saver's write queue. It holds the newest version of each record. */
 export class Writer {
   private readonly claims: Claims;
-  private readonly device: WebStorage;
+  private readonly storage: PageStorage;
   private readonly report: (unsaved: Unsaved) => void;
   private readonly pending = new Map<string, SavedCluster>();
   private readonly refused = new Map<string, SavedCluster>();
   private isClosed = false;
 
   /** `report` is called with the records that the browser has rejected, whenever they change. */
-  constructor(claims: Claims, device: WebStorage, report: (unsaved: Unsaved) => void) {
+  constructor(claims: Claims, storage: PageStorage, report: (unsaved: Unsaved) => void) {
     this.claims = claims;
-    this.device = device;
+    this.storage = storage;
     this.report = report;
   }
 
@@ -70,19 +65,19 @@ export class Writer {
 
     const { [id]: done, ...rest } = this.readStash();
     if (done !== undefined)
-      this.device.write(
-        stashKey,
-        Object.keys(rest).length === 0 ? undefined : JSON.stringify(rest),
-      );
+      this.storage.write(stored.stash, Object.keys(rest).length === 0 ? undefined : rest);
   }
 
-  /** Copies the pending records to localStorage. Call when the page may be about to close. */
+  /**
+   * Call when the page may be about to close. A browser drops its IndexedDB writes then, so this
+   * copies the pending records to localStorage, which is synchronous.
+   */
   stash(): void {
     if (this.pending.size > 0)
-      this.device.write(
-        stashKey,
-        JSON.stringify({ ...this.readStash(), ...Object.fromEntries(this.pending) }),
-      );
+      this.storage.write(stored.stash, {
+        ...this.readStash(),
+        ...Object.fromEntries(this.pending),
+      });
   }
 
   /** Finishes the pending writes of pages that have closed. */
@@ -94,7 +89,7 @@ export class Writer {
       const inDatabase = await database.read(id).catch(() => undefined);
       // If the database can't be read, it may hold newer work, so the stash is left for later.
       if (inDatabase !== undefined) {
-        if (stashed === undefined) this.device.setAside(stashKey);
+        if (stashed === undefined) this.storage.setAside(stored.stash);
         if (stashed !== undefined && stashed.savedAt >= (inDatabase.cluster?.savedAt ?? 0))
           await this.write(id, stashed);
         else this.dropPending(id);
@@ -105,7 +100,7 @@ export class Writer {
   }
 
   private readStash(): Readonly<Record<string, unknown>> {
-    const stored = this.device.readJson(stashKey);
-    return v.is(v.record(v.string(), v.unknown()), stored) ? stored : {};
+    const stash = this.storage.read(stored.stash);
+    return v.is(v.record(v.string(), v.unknown()), stash) ? stash : {};
   }
 }

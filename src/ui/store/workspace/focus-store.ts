@@ -1,8 +1,8 @@
 // What the map has open, and its layer. In free play, only the user's clicks change them.
-import type { ChosenFocus } from '#scene/map/choose-focus.ts';
-import { isRowId, noFocus, type Focus, type LayerName } from '#scene/map/focus.ts';
-import type { ElementId } from '#scene/story/story.ts';
-import { Store } from '../store.ts';
+import type { ChosenFocus } from '#scene/draw/map/choose-focus.ts';
+import { isRowId, noFocus, type Focus, type LayerName } from '#scene/draw/map/focus.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
+import { Store } from '../base/store.ts';
 
 export interface FocusState {
   readonly focus: Focus;

@@ -1,15 +1,20 @@
-// View state: selection, open panels and highlights. Nothing here affects the cluster.
-import type { SelectedCall } from '#scene/overview/model.ts';
-import type { Place } from '../types.ts';
-import { Store } from '../store.ts';
-import type { Address } from '../start/address.ts';
-import { allTabs, bringForward, sendBack, type Tab } from './tabs.ts';
+// What the user has open: the workspace, and the dialog, menu and marks that lie over it. Nothing here
+// affects the cluster.
+import type { SelectedCall } from '#scene/draw/overview/model.ts';
+import type { Place } from '../base/types.ts';
+import { Store } from '../base/store.ts';
+import type { Address } from '../address/address.ts';
+import type { SelectableId } from './element-id.ts';
+import {
+  firstWorkspace,
+  next,
+  pictures,
+  type PictureName,
+  type Situation,
+  type Workspace,
+  type WorkspaceEvent,
+} from './workspace.ts';
 
-/**
- * Anything on the graph that can be selected. `id` is a record's id, e.g. `machine:w1-k8s`,
- * `process:m-k8s/etcd`, `pod:<uid>`, `wire:...`. A dot is `message:<event>` or `call:<event>`.
- */
-export type SelectableId = string;
 export type Dialog =
   | 'break'
   | 'class'
@@ -20,8 +25,7 @@ export type Dialog =
   | 'share'
   | 'share-link';
 
-export interface ViewState {
-  readonly selected: SelectableId | undefined;
+export interface ViewState extends Workspace {
   /** The call that was selected last, which has no record. */
   readonly call?: SelectedCall;
   /** The machines selected for a partition. */
@@ -31,16 +35,6 @@ export interface ViewState {
     | undefined;
   /** A packet's path, drawn on the graph. */
   readonly packetPath: readonly Place[];
-  /** `lessons` while the course is open. */
-  readonly card: 'play' | 'lessons';
-  /** Every tab, the most recently shown first. See `tabs.ts`. */
-  readonly recent: readonly Tab[];
-  /** The tab whose pane lies over the picture. */
-  readonly enlarged: Tab | undefined;
-  /** Whether the latest fault has the Close-up tab. */
-  readonly hasCloseUp: boolean;
-  /** Whether the user has hidden the left column. */
-  readonly isCollapsed: boolean;
   /** Whether the window is too low for the open lesson to have its terminal below its picture. */
   readonly isCramped: boolean;
   /** Large text for a classroom, enabled by `?projector` or the menu. */
@@ -52,56 +46,39 @@ export interface ViewState {
   readonly dialog: Dialog | undefined;
 }
 
-/** Splits `table:rest`, and `rest` into `machine/process`. `process` is empty without a slash. */
-export function parseElementId(id: SelectableId): {
-  readonly table: string;
-  readonly machine: string;
-  readonly process: string;
-  readonly rest: string;
-} {
-  const colon = id.indexOf(':');
-  const table = id.slice(0, colon);
-  const rest = id.slice(colon + 1);
-  const slash = rest.indexOf('/');
-  return {
-    table,
-    rest,
-    machine: slash < 0 ? rest : rest.slice(0, slash),
-    process: slash < 0 ? '' : rest.slice(slash + 1),
-  };
-}
-
-interface Dependencies {
-  readonly address: Address;
-}
+const pictureNamed = (name: string | undefined) => pictures.find((each) => each === name);
 
 /** `page.view`: what is selected and open. Components read it with `useView`. */
 export class ViewStore extends Store<ViewState> {
-  private isCloseUpDismissed = false;
+  /** The picture chosen by an embed's author. The reader can't switch it, so it never changes. */
+  readonly pinnedPicture: PictureName | undefined;
+  private readonly situation: Situation;
 
-  constructor({ address }: Dependencies) {
+  /** `situation` is read at each event. */
+  constructor(address: Address, situation: Situation) {
     super({
-      selected: undefined,
+      ...firstWorkspace(pictureNamed(address.view) ?? 'machines'),
       chosenMachines: [],
       menu: undefined,
       packetPath: [],
-      card: 'play',
-      recent: allTabs,
-      enlarged: undefined,
-      isCollapsed: false,
-      hasCloseUp: false,
       isCramped: false,
       isProjector: address.isProjector,
       isRecording: false,
       drawingCut: false,
       dialog: undefined,
     });
+    this.situation = situation;
+    this.pinnedPicture = address.embed === undefined ? undefined : pictureNamed(address.view);
+  }
+
+  /** The only way to change the workspace. */
+  report(event: WorkspaceEvent): void {
+    this.setState((state) => next(state, event, this.situation));
   }
 
   /** Shows an element in Details. Pass undefined to close it. */
-  select(elementId: SelectableId | undefined): void {
-    this.setState({ selected: elementId });
-    if (elementId !== undefined) this.showTab('details');
+  select(id: SelectableId | undefined): void {
+    this.report({ type: 'selected', id });
   }
 
   selectCall(call: SelectedCall): void {
@@ -134,50 +111,6 @@ export class ViewStore extends Store<ViewState> {
 
   setCramped(isCramped: boolean): void {
     this.setState({ isCramped });
-  }
-
-  setCard(card: ViewState['card']): void {
-    this.setState({ card });
-  }
-
-  /** Brings a tab to the front of its pane. */
-  showTab(tab: Tab): void {
-    this.setState(({ recent }) => ({ recent: bringForward(recent, tab), isCollapsed: false }));
-  }
-
-  /** Adds the Close-up tab. It comes forward if it may, unless the user has dismissed it on this visit. */
-  openCloseUp(mayComeForward: boolean): void {
-    this.setState({ hasCloseUp: true });
-    if (mayComeForward && !this.isCloseUpDismissed) this.showTab('closeup');
-  }
-
-  closeCloseUp(): void {
-    this.setState(({ recent }) => ({ hasCloseUp: false, recent: sendBack(recent, 'closeup') }));
-  }
-
-  /** Keeps the Close-up tab behind the others for the rest of the visit. */
-  dismissCloseUp(): void {
-    this.isCloseUpDismissed = true;
-    this.setState(({ recent }) => ({ recent: sendBack(recent, 'closeup') }));
-  }
-
-  /** Lays a tab's pane over the picture. Pass undefined to show the picture again. */
-  enlarge(enlarged: Tab | undefined): void {
-    this.setState({ enlarged });
-  }
-
-  /** Returns to the tabs of a first visit. */
-  resetTabs(): void {
-    this.setState({
-      recent: allTabs,
-      enlarged: undefined,
-      selected: undefined,
-      isCollapsed: false,
-    });
-  }
-
-  toggleColumn(): void {
-    this.setState(({ isCollapsed }) => ({ isCollapsed: !isCollapsed, enlarged: undefined }));
   }
 
   openSearch(): void {

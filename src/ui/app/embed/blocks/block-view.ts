@@ -2,7 +2,7 @@
 // modify it.
 import type { BlockState } from '#tutorial/block-run.ts';
 import type { Block } from '#tutorial/block.ts';
-import type { Theme } from '../../../store/frame/stored-settings.ts';
+import type { Theme } from '../../../storage/settings.ts';
 import { button, element, present, shadowHost, type Child } from './dom.ts';
 import { editForm, labelOf, type Form } from './forms.ts';
 import type { Say } from '../../../i18n/say.ts';

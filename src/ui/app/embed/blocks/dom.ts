@@ -1,4 +1,5 @@
 // Builds elements without HTML strings or inline styles, so that a strict CSP allows them.
+import { ignoreRepeatedGestures } from '../../../design/one-action.ts';
 
 export type Child = Node | string | false | undefined;
 
@@ -28,6 +29,7 @@ export function shadowHost(tag: string, styles: CSSStyleSheet, content: Node): H
   const root = host.attachShadow({ mode: 'open' });
   root.adoptedStyleSheets = [styles];
   root.append(content);
+  ignoreRepeatedGestures(root);
   // The page can't tell that a field has focus, so `/` would open its search.
   for (const type of ['keydown', 'keypress', 'keyup'])
     root.addEventListener(type, (event) => {

@@ -5,7 +5,7 @@ import type { BlockState } from '#tutorial/block-run.ts';
 import type { Block } from '#tutorial/block.ts';
 import type { Doubt, Reader } from '#tutorial/context.ts';
 import type { Placeholder } from '#tutorial/placeholders.ts';
-import type { Settings } from '../../../store/frame/stored-settings.ts';
+import type { Settings } from '../../../storage/settings.ts';
 
 export type Question =
   | {

@@ -1,5 +1,5 @@
 // The collapsible panel that holds the cluster's frame.
-import type { Settings } from '../../../store/frame/stored-settings.ts';
+import type { Settings } from '../../../storage/settings.ts';
 import { button, element, shadowHost } from './dom.ts';
 import type { FromFrame, ToFrame } from './messages.ts';
 import { sayerOf } from '../embed-texts.ts';

@@ -1,5 +1,5 @@
 // The UI text for runnable blocks.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const texts = defineTexts('block', {
   run: 'Run',

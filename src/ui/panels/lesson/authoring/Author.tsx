@@ -12,21 +12,28 @@ import { Button } from '../../../design/Button.tsx';
 import { DialogFrame } from '../../../design/DialogFrame.tsx';
 import { confirmAndDownload, confirmSharing } from '../../credentials.ts';
 import { CopyButton } from '../CopyButton.tsx';
-import { openForeignLesson } from '../lesson-store.ts';
+import { openForeignLesson } from '../lesson-player.ts';
 import { proseOf } from '../../../store/lesson/lesson-library.ts';
 import { linkTo } from '../links.ts';
 import { Prose } from '../prose/Prose.tsx';
 import { Recording } from './recording.ts';
-import { useStoreState } from '../../../store/store.ts';
-import { usePage } from '../../../store/use-page.ts';
+import { useStoreState } from '../../../store/base/store.ts';
+import { usePage } from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
+import { defineText } from '#text/text.ts';
+import { stored } from '../../../storage/registry.ts';
+import { useStored } from '../../../store/hooks/use-stored.ts';
 import css from '../shelf.module.css';
+
+const earlierDraft = defineText('write.earlierDraft', 'Edit earlier draft {{number}}');
 
 export function Author() {
   const page = usePage();
   const say = useSay();
   const recording = page.part(Recording);
-  const { marks, files } = useStoreState(recording, (state) => state);
+  const marks = useStoreState(recording, (state) => state.marks);
+  const files = useStored(stored.lessonDraft)?.state ?? {};
+  const earlier = useStored(stored.earlierLessonDrafts);
   const [isEditing, setEditing] = useState(false);
   const isRecording = marks.length > 0;
   const hasDraft = Object.keys(files).length > 0;
@@ -51,7 +58,12 @@ export function Author() {
       kept: say(lessonLabels['write.draft.kept']()),
       language: page.settings.state.language,
     };
-    recording.setFiles(draft(await page.session.readRun(), [start, ...ends], words));
+    recording.replaceDraft(draft(await page.session.readRun(), [start, ...ends], words));
+    setEditing(true);
+  };
+
+  const reopen = (draft: LessonFiles): void => {
+    recording.replaceDraft(draft);
     setEditing(true);
   };
 
@@ -78,6 +90,12 @@ export function Author() {
       {hasDraft && (
         <Button onClick={() => setEditing(true)}>{say(lessonLabels['write.edit']())}</Button>
       )}
+      {!isRecording &&
+        earlier.map(({ state }, at) => (
+          <Button key={at} onClick={() => reopen(state)} data-earlier-draft>
+            {say(earlierDraft({ number: at + 1 }))}
+          </Button>
+        ))}
       {isEditing && <Editor files={files} close={() => setEditing(false)} />}
     </>
   );

@@ -2,7 +2,7 @@
 import { lazy } from 'react';
 import { Part } from '../../../design/Part.tsx';
 import { useSay } from '../../../i18n/say.ts';
-import { useLesson, usePage } from '../../../store/use-page.ts';
+import { useLesson, usePage } from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
 import css from '../lesson.module.css';
 

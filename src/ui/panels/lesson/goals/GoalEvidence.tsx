@@ -2,7 +2,7 @@
 import type { Verdict } from '#lesson/trial.ts';
 import { describeTry, splitOutput } from '#lesson/trial-feedback.ts';
 import type { StepProse } from '#lesson/lesson.ts';
-import type { CheckBody } from '#scene/goals/goal.ts';
+import type { CheckBody } from '#scene/judge/goals/goal.ts';
 import { Marked } from '../../../design/Marked.tsx';
 import { useSay } from '../../../i18n/say.ts';
 import { Inlines } from '../prose/Prose.tsx';

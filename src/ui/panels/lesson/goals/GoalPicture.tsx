@@ -1,8 +1,8 @@
 // Draws one goal next to the current state: what exists, and what is still missing.
-import { findSentence } from '#actions/text.ts';
+import { findSentence } from '#text/text.ts';
 import type { ReactNode } from 'react';
-import type { CheckBody } from '#scene/goals/goal.ts';
-import { compare, type CurrentValue } from '#scene/goals/measure.ts';
+import type { CheckBody } from '#scene/judge/goals/goal.ts';
+import { compare, type CurrentValue } from '#scene/judge/goals/measure.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { lessonLabels } from '../labels.ts';
 import css from '../pictures.module.css';

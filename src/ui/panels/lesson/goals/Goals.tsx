@@ -1,7 +1,7 @@
 // A step's goals. The first unmet one is drawn beside the current state.
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { StepState } from '#lesson/lesson-checker.ts';
-import type { Goal } from '#scene/goals/goal.ts';
+import type { Goal } from '#scene/judge/goals/goal.ts';
 import type { StepProse } from '#lesson/lesson.ts';
 import { actionsBetween } from '#lesson/on-call.ts';
 import { settlingMs } from '#lesson/help.ts';
@@ -14,7 +14,7 @@ import { GoalText } from './GoalText.tsx';
 import { scrollTo } from '../prose/Prose.tsx';
 import { GoalEvidence } from './GoalEvidence.tsx';
 import { useShowsMap } from '../steps/use-shown-step.ts';
-import { useLesson, useRun, useStory } from '../../../store/use-page.ts';
+import { useLesson, useRun, useStory } from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
 
 export function Goals({

@@ -1,6 +1,6 @@
 // Decides which of a step's goals are checked off or crossed out.
 import type { CheckState, StepState } from '#lesson/lesson-checker.ts';
-import type { Goal } from '#scene/goals/goal.ts';
+import type { Goal } from '#scene/judge/goals/goal.ts';
 
 interface Progress extends Pick<StepState, 'verdict'> {
   readonly goals: readonly Pick<Goal, 'never' | 'hold'>[];

@@ -1,6 +1,6 @@
 // Shown after an incident: the learner's result and timeline, and what happened to the real team.
 import { textsIn } from '#actions/credentials.ts';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Incident, LessonProse } from '#lesson/lesson.ts';
 import { actionsBetween, dayMs, type Milestone } from '#lesson/on-call.ts';
 import { Marked } from '../../../design/Marked.tsx';
@@ -13,7 +13,7 @@ import { linkTo } from '../links.ts';
 import { Inlines } from '../prose/Prose.tsx';
 import { Replay } from './Replay.tsx';
 import { packReplay } from './replay-link.ts';
-import { useLesson, usePage, useRun } from '../../../store/use-page.ts';
+import { useLesson, usePage, useRun } from '../../../store/hooks/use-page.ts';
 import { useLanguage } from '../../../i18n/set-up.ts';
 import { lessonLabels } from '../labels.ts';
 import shelf from '../shelf.module.css';

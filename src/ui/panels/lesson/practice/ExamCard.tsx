@@ -6,17 +6,18 @@ import { useSay } from '../../../i18n/say.ts';
 import { Button } from '../../../design/Button.tsx';
 import { clock } from '../../../i18n/format.ts';
 import { CardBody } from '../CardBody.tsx';
-import { handIn, openQuestion } from './exam-store.ts';
+import { handIn, openQuestion } from './take-exam.ts';
 import css from '../lesson.module.css';
-import { restartStep } from '../lesson-store.ts';
+import { restartStep } from '../lesson-player.ts';
 import { scrollTo } from '../prose/Prose.tsx';
 import { TutorBox } from '../steps/TutorBox.tsx';
 import task from '../task.module.css';
 import { Preparing } from './TaskCard.tsx';
 import { Situation, type TaskProps } from './TaskParts.tsx';
-import { useLesson, useRun, usePage } from '../../../store/use-page.ts';
+import { useLesson, useRun, usePage } from '../../../store/hooks/use-page.ts';
 import { practiceLabels } from '../../learn/labels.ts';
 import { lessonLabels } from '../labels.ts';
+import { EarlierWork } from '../EarlierWork.tsx';
 
 export function ExamCard({
   exam,
@@ -108,6 +109,7 @@ export function ExamCard({
               {say(practiceLabels['exam.handIn']())}
             </button>
           )}
+          <EarlierWork />
         </p>
       </CardBody>
       <footer className={css.footer}>

@@ -1,11 +1,11 @@
 // A list of moments in the run. Clicking one rewinds the picture to it, and a replay visits them in
 // order.
 import { useEffect, useState } from 'react';
-import type { Moment } from '#scene/history/moments.ts';
+import type { Moment } from '#scene/record/moments.ts';
 import { Button } from '../../../design/Button.tsx';
 import { useSay } from '../../../i18n/say.ts';
 import { scrollTo } from '../prose/Prose.tsx';
-import { usePage } from '../../../store/use-page.ts';
+import { usePage } from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
 import shelf from '../shelf.module.css';
 

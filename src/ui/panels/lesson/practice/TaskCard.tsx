@@ -6,7 +6,7 @@ import { clock } from '../../../i18n/format.ts';
 import { CardBody } from '../CardBody.tsx';
 import { CopyButton } from '../CopyButton.tsx';
 import css from '../lesson.module.css';
-import { leaveLesson, nextStep, restartStep, showHint, startTask } from '../lesson-store.ts';
+import { leaveLesson, nextStep, restartStep, showHint, startTask } from '../lesson-player.ts';
 import { linkTo } from '../links.ts';
 import { Inlines, scrollTo } from '../prose/Prose.tsx';
 import { ReviewPlace } from '../review/ReviewPlace.tsx';
@@ -15,10 +15,11 @@ import { CheckButton } from '../steps/StepCard.tsx';
 import { TutorBox } from '../steps/TutorBox.tsx';
 import task from '../task.module.css';
 import { Needs, partsOf, Situation, Solution, TaskGoals, type TaskProps } from './TaskParts.tsx';
-import { useLesson, usePage, useRun } from '../../../store/use-page.ts';
+import { useLesson, usePage, useRun } from '../../../store/hooks/use-page.ts';
 import type { Page } from '../../../store/page.ts';
 import { practiceLabels } from '../../learn/labels.ts';
 import { lessonLabels } from '../labels.ts';
+import { EarlierWork } from '../EarlierWork.tsx';
 
 export function TaskCard(props: TaskProps) {
   const page = usePage();
@@ -81,6 +82,7 @@ export function TaskCard(props: TaskProps) {
           <button type="button" onClick={() => restartStep(page)} data-restart-step>
             {say(practiceLabels.restart())}
           </button>
+          <EarlierWork />
           {!isForeign && <OtherTaskButton lesson={lesson} />}
           {!isForeign && (
             <CopyButton

@@ -8,7 +8,7 @@ import { useSay } from '../../../i18n/say.ts';
 import { Button } from '../../../design/Button.tsx';
 import { CardBody } from '../CardBody.tsx';
 import css from '../lesson.module.css';
-import { continueLesson, leaveLesson, nextStep } from '../lesson-store.ts';
+import { continueLesson, leaveLesson, nextStep } from '../lesson-player.ts';
 import { Inlines, Prose } from '../prose/Prose.tsx';
 import { lessonLabels } from '../labels.ts';
 import { ReviewPlace } from '../review/ReviewPlace.tsx';
@@ -17,7 +17,7 @@ import task from '../task.module.css';
 import { showTasks, startAnother } from './TaskCard.tsx';
 import { Needs, partsOf, Situation, Solution, TaskGoals, type TaskProps } from './TaskParts.tsx';
 import { lessonAfterTask } from '../../../store/lesson/lesson-library.ts';
-import { useLesson, usePage } from '../../../store/use-page.ts';
+import { useLesson, usePage } from '../../../store/hooks/use-page.ts';
 import { practiceLabels } from '../../learn/labels.ts';
 
 export function TaskEnd(props: TaskProps) {

@@ -5,13 +5,13 @@ import type { Action, Lesson, LessonProse, LessonStep, StepProse } from '#lesson
 import type { Verdict } from '#lesson/trial.ts';
 import { useSay } from '../../../i18n/say.ts';
 import css from '../lesson.module.css';
-import { startLesson } from '../lesson-store.ts';
+import { playLesson } from '../lesson-player.ts';
 import { Prose } from '../prose/Prose.tsx';
 import { GoalEvidence } from '../goals/GoalEvidence.tsx';
 import { GoalText } from '../goals/GoalText.tsx';
-import { useLesson, usePage } from '../../../store/use-page.ts';
+import { useLesson, usePage } from '../../../store/hooks/use-page.ts';
 import { practiceLabels } from '../../learn/labels.ts';
-import { useCourseLanguage } from '../../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../../store/hooks/course-language.ts';
 import task from '../task.module.css';
 
 export interface TaskProps {
@@ -112,7 +112,7 @@ export function Needs({ lesson }: { readonly lesson: Lesson }) {
           <button
             type="button"
             className={css.link}
-            onClick={() => page.errors.catch(startLesson(page, id))}
+            onClick={() => page.errors.catch(playLesson(page, id))}
           >
             {prose[language]?.title}
           </button>

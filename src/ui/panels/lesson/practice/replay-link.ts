@@ -1,11 +1,11 @@
 // Creates and opens links to solved incidents.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { Attempt } from '#lesson/attempt.ts';
 import { readReplay, writeReplay } from '#lesson/replay-text.ts';
 import { encodeLink } from '#session/links/encode-link.ts';
 import { decodeLink } from '#session/links/link.ts';
 import { say } from '../../../i18n/say.ts';
-import { openReview } from '../lesson-store.ts';
+import { openReview } from '../lesson-player.ts';
 import { incidentsOf, type Library } from '../../../store/lesson/lesson-library.ts';
 import type { Page } from '../../../store/page.ts';
 import { lessonLabels } from '../labels.ts';

@@ -1,8 +1,8 @@
 // A link to a page of notes. A plain click opens it in this page.
 import type { ComponentProps, MouseEvent } from 'react';
-import type { NotesPlace } from '../../../store/lesson/lesson-state.ts';
-import { usePage } from '../../../store/use-page.ts';
-import { openNotes } from '../lesson-store.ts';
+import type { NotesPlace } from '../../../store/lesson/lesson-store.ts';
+import { usePage } from '../../../store/hooks/use-page.ts';
+import { openNotes } from '../lesson-player.ts';
 
 interface Props extends Omit<ComponentProps<'a'>, 'href' | 'onClick'> {
   readonly place: NotesPlace;

@@ -1,9 +1,8 @@
 // Renders a lesson's text: plain blocks, and commands that run when clicked. A lesson may come from
 // an untrusted source, so its text is never rendered as HTML.
-import { verbatim } from '#actions/text.ts';
+import { verbatim } from '#text/text.ts';
 import { excerpt } from '#lesson/staging.ts';
 import type { Block, Inline } from '#lesson/lesson.ts';
-import { showPanel } from '../../../store/frame/show-panel.ts';
 import { runLine } from '../../../store/commands/actions.ts';
 import { pathOf } from '../../../store/files/files-store.ts';
 import css from '../lesson.module.css';
@@ -11,8 +10,9 @@ import { LineToComplete, Words } from '../steps/LineToComplete.tsx';
 import { Scene } from './Scene.tsx';
 import { say, useSay } from '../../../i18n/say.ts';
 import { findLabel } from './quoted-labels.ts';
-import { useFiles, usePage, useLesson } from '../../../store/use-page.ts';
+import { useFiles, usePage, useLesson } from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
+import { chooseTab } from '../../../store/commands/show-panel.ts';
 
 export function Prose({ blocks }: { readonly blocks: readonly Block[] }) {
   return (
@@ -115,7 +115,7 @@ function Code({ text }: { readonly text: string }) {
     const marked = lines.find(({ isMarked }) => isMarked);
     page.files.open(pathOf(text), manifest);
     if (marked !== undefined) page.files.goTo(marked.number);
-    showPanel(page, 'files');
+    page.view.report({ type: 'fileOpened' });
   };
 
   return (
@@ -136,7 +136,7 @@ function Label({ textKey }: { readonly textKey: string }) {
   );
   if (panel === undefined) return name;
   return (
-    <button type="button" className={css.link} onClick={() => showPanel(page, panel)}>
+    <button type="button" className={css.link} onClick={() => chooseTab(page, panel)}>
       {name}
     </button>
   );

@@ -2,9 +2,9 @@
 // the page with its own worker.
 import { useState } from 'react';
 import { Play, X } from 'lucide-react';
-import { disasters } from '#scene/story/disasters.ts';
+import { disasters } from '#scene/tell/story/disasters.ts';
 import { useSay } from '../../../i18n/say.ts';
-import { useSettings, usePage } from '../../../store/use-page.ts';
+import { useSettings, usePage } from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
 import css from '../pictures.module.css';
 

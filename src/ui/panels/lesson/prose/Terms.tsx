@@ -5,9 +5,9 @@ import type { Block, Inline, Lesson } from '#lesson/lesson.ts';
 import { useSay } from '../../../i18n/say.ts';
 import css from '../lesson.module.css';
 import { plainText, scrollTo } from './Prose.tsx';
-import { useLesson } from '../../../store/use-page.ts';
+import { useLesson } from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
-import { useCourseLanguage } from '../../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../../store/hooks/course-language.ts';
 
 export function Terms({
   blocks,

@@ -1,6 +1,6 @@
 // The labels that a lesson may quote by their key, as in `[ui:menu.powerOff]{label}`. Shared lessons
 // quote them too, so a control keeps its key when its component is rewritten.
-import { findSentence, type Sentence, type Texts } from '#actions/text.ts';
+import { findSentence, type Sentence, type Texts } from '#text/text.ts';
 import { deskLabels } from '../../../labels/desk.ts';
 import { uiLabels } from '../../../labels/ui.ts';
 import { pageLabels } from '../../../labels/page.ts';

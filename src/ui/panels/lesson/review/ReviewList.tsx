@@ -2,10 +2,10 @@
 import type { LessonProse } from '#lesson/lesson.ts';
 import { isExercise, reviewKey, withoutPointers, type SingleStep } from '#lesson/review.ts';
 import { useSay } from '../../../i18n/say.ts';
-import { useCourseLanguage } from '../../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../../store/hooks/course-language.ts';
 import { proseOf } from '../../../store/lesson/lesson-library.ts';
-import { today, type Drill } from '../../../store/lesson/lesson-state.ts';
-import { useLesson } from '../../../store/use-page.ts';
+import { today, type Drill } from '../../../store/lesson/lesson-store.ts';
+import { useLesson } from '../../../store/hooks/use-page.ts';
 import { NotesLink } from '../prose/NotesLink.tsx';
 import { plainText } from '../prose/Prose.tsx';
 import css from './review.module.css';

@@ -1,6 +1,6 @@
 // Says that the open step or task is part of a review, and how far along that is.
 import { useSay } from '../../../i18n/say.ts';
-import { useLesson } from '../../../store/use-page.ts';
+import { useLesson } from '../../../store/hooks/use-page.ts';
 import css from './review.module.css';
 import { reviewTexts } from './texts.ts';
 

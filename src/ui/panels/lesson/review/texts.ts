@@ -1,5 +1,5 @@
 // The texts of reviews.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 
 export const reviewTexts = defineTexts('review', {
   place: 'Review · {{at}} of {{all}}',

@@ -6,10 +6,10 @@ import type { Guess } from '#lesson/lesson-checker.ts';
 import type { Ask, LessonProse, StepProse } from '#lesson/lesson.ts';
 import { withoutPointers } from '#lesson/review.ts';
 import { useSay } from '../../../i18n/say.ts';
-import { answer } from '../lesson-store.ts';
+import { answer } from '../lesson-player.ts';
 import css from './ask.module.css';
 import { Inlines, plainText, scrollTo } from '../prose/Prose.tsx';
-import { usePage } from '../../../store/use-page.ts';
+import { usePage } from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
 
 /** The id of the form. Its button is in the card's footer, where it is always in view. */

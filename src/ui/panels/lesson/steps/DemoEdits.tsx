@@ -1,9 +1,9 @@
 // The edits that "Show me" made in this step, each as a diff.
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 import { diffOf } from '#lesson/demo.ts';
 import { Marked } from '../../../design/Marked.tsx';
 import { useSay } from '../../../i18n/say.ts';
-import { useLesson } from '../../../store/use-page.ts';
+import { useLesson } from '../../../store/hooks/use-page.ts';
 import css from '../pictures.module.css';
 
 const edited = defineText('demo.edited', 'Changes to `{{name}}`');

@@ -8,17 +8,17 @@ import { CardBody } from '../CardBody.tsx';
 import { Debrief } from '../practice/Debrief.tsx';
 import { useEarlierStep } from './EarlierStep.tsx';
 import css from '../lesson.module.css';
-import { leaveLesson, startLesson } from '../lesson-store.ts';
+import { leaveLesson, playLesson } from '../lesson-player.ts';
 import { lessonAfter, ownTasks, type Library } from '../../../store/lesson/lesson-library.ts';
 import { Printed } from './Printed.tsx';
 import { Inlines, Prose } from '../prose/Prose.tsx';
 import { ReviewList } from '../review/ReviewList.tsx';
 import { reviewTexts } from '../review/texts.ts';
 import { KeyTerms, Terms } from '../prose/Terms.tsx';
-import { useLesson, usePage } from '../../../store/use-page.ts';
+import { useLesson, usePage } from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
 import { practiceLabels } from '../../learn/labels.ts';
-import { useCourseLanguage } from '../../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../../store/hooks/course-language.ts';
 
 export function EndCard({
   lesson,
@@ -118,7 +118,7 @@ export function EndCard({
         {next !== undefined && (
           <Button
             kind="primary"
-            onClick={() => page.errors.catch(startLesson(page, next.id))}
+            onClick={() => page.errors.catch(playLesson(page, next.id))}
             data-next-lesson={next.id}
           >
             {isShared ? say(lessonLabels['onCall.tryIt']()) : onward}
@@ -177,7 +177,7 @@ function TaskOffer({ lesson }: { readonly lesson: Lesson }) {
     <div className={css.tracks}>
       <button
         type="button"
-        onClick={() => page.errors.catch(startLesson(page, task.id))}
+        onClick={() => page.errors.catch(playLesson(page, task.id))}
         data-offered-task={task.id}
       >
         <b>{say(practiceLabels.offer({ minutes: task.minutes }))}</b>
@@ -193,7 +193,7 @@ function TrackChoice({ library }: { readonly library: Library }) {
   const say = useSay();
   const language = useCourseLanguage();
   const start = (ids: readonly string[]) =>
-    page.errors.catch(startLesson(page, ids.find((id) => id !== tourId) ?? ''));
+    page.errors.catch(playLesson(page, ids.find((id) => id !== tourId) ?? ''));
 
   return (
     <div className={css.tracks}>

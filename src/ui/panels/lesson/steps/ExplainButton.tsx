@@ -1,10 +1,10 @@
 // Opens the story of the learner's last action in this step.
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 import { actionsBetween } from '#lesson/on-call.ts';
 import { Button } from '../../../design/Button.tsx';
 import { useSay } from '../../../i18n/say.ts';
-import { leaveStory, retell } from '../../../store/activity/story-navigation.ts';
-import { useLesson, usePage, useRun } from '../../../store/use-page.ts';
+import { leaveStory, retell } from '../../../store/commands/story-navigation.ts';
+import { useLesson, usePage, useRun } from '../../../store/hooks/use-page.ts';
 
 const label = defineText('lesson.explain', 'Explain');
 const endLabel = defineText('lesson.endExplanation', 'Back to the lesson');

@@ -1,23 +1,31 @@
 // A command with blanks, which the learner fills in and runs.
-import { useState } from 'react';
+import * as v from 'valibot';
 import { gap } from '#lesson/lesson.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { runLine } from '../../../store/commands/actions.ts';
-import { usePage } from '../../../store/use-page.ts';
+import { usePage } from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
+import { useFormState } from '../../../store/hooks/use-stored.ts';
+import { useState } from 'react';
 import css from '../lesson.module.css';
 
 export function LineToComplete({ line }: { readonly line: string }) {
   const page = usePage();
   const say = useSay();
   const parts = line.split(gap);
-  const [typed, setTyped] = useState(parts.slice(1).map(() => ''));
+  const [kept, setTyped] = useFormState(`blanks ${line}`, v.array(v.string()));
+  // A line that has run isn't stored, because it would give away the answer in a later review.
+  const [sent, setSent] = useState<readonly string[]>([]);
+  const typed = parts.slice(1).map((_, at) => (kept ?? sent)[at] ?? '');
   const isWhole = typed.every((text) => text.trim() !== '');
   const run = (): void => {
-    if (isWhole)
-      page.errors.catch(
-        runLine(page, parts.map((part, at) => part + (typed[at]?.trim() ?? '')).join('')),
-      );
+    if (!isWhole) return;
+
+    setSent(typed);
+    setTyped(undefined);
+    page.errors.catch(
+      runLine(page, parts.map((part, at) => part + (typed[at]?.trim() ?? '')).join('')),
+    );
   };
 
   return (

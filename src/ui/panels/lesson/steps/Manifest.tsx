@@ -6,7 +6,7 @@ import type { Staging } from '#lesson/lesson.ts';
 import { pathOf } from '../../../store/files/files-store.ts';
 import css from '../lesson.module.css';
 import { Inlines } from '../prose/Prose.tsx';
-import { useFiles, usePage } from '../../../store/use-page.ts';
+import { useFiles, usePage } from '../../../store/hooks/use-page.ts';
 
 interface Props {
   readonly manifest: NonNullable<Staging['manifest']>;

@@ -3,14 +3,14 @@
 import { useEffect, useRef } from 'react';
 import { useSay } from '../../../i18n/say.ts';
 import { useIsWide } from '../../../design/wide.ts';
-import { showPanel } from '../../../store/frame/show-panel.ts';
-import { hasColumns } from '../../../store/terminal/terminal-screen.ts';
+import { hasColumns } from '../../../store/mirror/terminal-screen.ts';
 import { AnsiText } from '../../terminal/AnsiText.tsx';
 import { lastOutput } from '../lesson-cluster.ts';
-import { useLesson, useTerminal, usePage } from '../../../store/use-page.ts';
+import { useLesson, useTerminal, usePage } from '../../../store/hooks/use-page.ts';
 import css from '../lesson.module.css';
-import { useNeedsTerminal } from '../../../store/lesson/lesson-controls.ts';
+import { useNeedsTerminal } from '../../../store/hooks/lesson-controls.ts';
 import { lessonLabels } from '../labels.ts';
+import { focusTerminal } from '../../../store/commands/show-panel.ts';
 
 const maxLines = 12;
 
@@ -46,7 +46,7 @@ export function Printed() {
           />
         </pre>
       )}
-      <button type="button" onClick={() => showPanel(page, 'terminal')}>
+      <button type="button" onClick={() => focusTerminal(page)}>
         {count <= maxLines
           ? say(lessonLabels.openTerminal())
           : say(lessonLabels.readInTerminal({ lines: count }))}

@@ -3,15 +3,15 @@
 import type { Block, Inline } from '#lesson/lesson.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { proseOf } from '../../../store/lesson/lesson-library.ts';
-import { isInExam } from '../../../store/lesson/lesson-state.ts';
-import { showPanel } from '../../../store/frame/show-panel.ts';
+import { isInExam } from '../../../store/lesson/lesson-store.ts';
 import { TimeLeft } from '../practice/ExamCard.tsx';
 import css from '../lesson.module.css';
 import { plainText, Prose } from '../prose/Prose.tsx';
 import { TutorBox } from './TutorBox.tsx';
-import { useLesson, usePage } from '../../../store/use-page.ts';
+import { useLesson, usePage } from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
-import { useCourseLanguage } from '../../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../../store/hooks/course-language.ts';
+import { chooseTab } from '../../../store/commands/show-panel.ts';
 
 export function Reminder() {
   const page = usePage();
@@ -30,7 +30,7 @@ export function Reminder() {
       <button
         type="button"
         className={css.reminderDone}
-        onClick={() => showPanel(page, 'card')}
+        onClick={() => chooseTab(page, 'card')}
         data-reminder="done"
       >
         <span role="status">✓ {say(lessonLabels['reminder.done']())}</span>

@@ -7,7 +7,7 @@ import { withoutPointers } from '#lesson/review.ts';
 import { nowYou } from '#lesson/staging.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { Button } from '../../../design/Button.tsx';
-import { isWithoutPicture } from '../../../store/lesson/lesson-state.ts';
+import { isWithoutPicture } from '../../../store/lesson/lesson-store.ts';
 import { CardBody } from '../CardBody.tsx';
 import { Task } from './Task.tsx';
 import { AskBox, GuessBox, orderForm } from './AskBox.tsx';
@@ -26,7 +26,7 @@ import {
   showMe,
   skipWait,
   turnPictureOn,
-} from '../lesson-store.ts';
+} from '../lesson-player.ts';
 import { mainActionOf } from './main-action.ts';
 import { Manifest } from './Manifest.tsx';
 import { Printed } from './Printed.tsx';
@@ -38,9 +38,16 @@ import { Terms } from '../prose/Terms.tsx';
 import { TutorBox } from './TutorBox.tsx';
 import { useShownStep } from './use-shown-step.ts';
 import { useStaging } from './use-staging.ts';
-import { useLesson, useTerminal, usePage, useStory, useRun } from '../../../store/use-page.ts';
+import {
+  useLesson,
+  useTerminal,
+  usePage,
+  useStory,
+  useRun,
+} from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
 import { practiceLabels } from '../../learn/labels.ts';
+import { EarlierWork } from '../EarlierWork.tsx';
 
 interface CardProps {
   readonly lesson: Lesson;
@@ -120,6 +127,7 @@ export function StepCard({ lesson, prose }: CardProps) {
                 {say(lessonLabels.restart())}
               </button>
             )}
+            <EarlierWork />
           </p>
         </div>
       </CardBody>

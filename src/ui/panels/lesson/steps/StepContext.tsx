@@ -1,14 +1,14 @@
 // What a learner needs to know before a step that they didn't reach by playing the course in order.
 import { Fragment } from 'react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { Lesson, LessonProse } from '#lesson/lesson.ts';
 import { resultBefore } from '#lesson/review.ts';
 import { useSay } from '../../../i18n/say.ts';
-import { useLesson, usePage } from '../../../store/use-page.ts';
+import { useLesson, usePage } from '../../../store/hooks/use-page.ts';
 import css from '../lesson.module.css';
 import { NotesLink } from '../prose/NotesLink.tsx';
 import { Inlines } from '../prose/Prose.tsx';
-import { useCourseLanguage } from '../../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../../store/hooks/course-language.ts';
 
 const texts = defineTexts('stepContext', {
   earlier: 'Earlier in this lesson',

@@ -1,13 +1,13 @@
 // A step's text, with buttons for any actions in its solution that the text can't offer as a
 // command.
-import { findSentence, verbatim } from '#actions/text.ts';
+import { findSentence, verbatim } from '#text/text.ts';
 import type { Action, Block } from '#lesson/lesson.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { useIsWide } from '../../../design/wide.ts';
-import { perform } from '../lesson-store.ts';
+import { perform } from '../lesson-player.ts';
 import css from '../lesson.module.css';
 import { CommandText, Prose } from '../prose/Prose.tsx';
-import { usePage } from '../../../store/use-page.ts';
+import { usePage } from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
 import { uiLabels } from '../../../labels/ui.ts';
 import { pictureLabels } from '../../../pictures/labels.ts';

@@ -1,19 +1,19 @@
 // The tutor's feedback on the learner's last command, and how to recover from a dead end.
 import { useEffect, useRef, useState } from 'react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { Button } from '../../../design/Button.tsx';
 import { Marked } from '../../../design/Marked.tsx';
 import { useSay } from '../../../i18n/say.ts';
 import { proseOf } from '../../../store/lesson/lesson-library.ts';
-import type { LessonState } from '../../../store/lesson/lesson-state.ts';
+import type { LessonState } from '../../../store/lesson/lesson-store.ts';
 import { pageLabels } from '../../../labels/page.ts';
-import { undo } from '../../../store/player/controls.ts';
-import { useLesson, usePage } from '../../../store/use-page.ts';
+import { undo } from '../../../store/commands/player-controls.ts';
+import { useLesson, usePage } from '../../../store/hooks/use-page.ts';
 import css from '../lesson.module.css';
-import { restartStep, undoMistake } from '../lesson-store.ts';
+import { restartStep, undoMistake } from '../lesson-player.ts';
 import { Inlines, keepInView, plainText } from '../prose/Prose.tsx';
 import { lessonLabels } from '../labels.ts';
-import { useCourseLanguage } from '../../../store/lesson/course-language.ts';
+import { useCourseLanguage } from '../../../store/hooks/course-language.ts';
 import { feedbackOf, type Recovery } from './feedback.ts';
 
 const texts = defineTexts('tutorBox', {

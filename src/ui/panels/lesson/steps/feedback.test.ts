@@ -1,6 +1,6 @@
 // Tests what the tutor's box says and offers after each kind of mistake.
 import { expect, it } from 'vitest';
-import { verbatim } from '#actions/text.ts';
+import { verbatim } from '#text/text.ts';
 import { noAdvice, type Advice } from '#lesson/tutor/remark.ts';
 import { feedbackOf, type Mistake } from './feedback.ts';
 

@@ -1,5 +1,5 @@
 // What the tutor's box says about a mistake, and which way out it offers.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Inline } from '#lesson/lesson.ts';
 import type { Advice } from '#lesson/tutor/remark.ts';
 import { pageLabels } from '../../../labels/page.ts';

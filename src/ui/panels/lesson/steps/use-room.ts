@@ -3,7 +3,7 @@ import { useLayoutEffect } from 'react';
 import type { Lesson } from '#lesson/lesson.ts';
 import { tallestAboveCommand } from '#lesson/picture-height.ts';
 import { useMediaQuery } from '../../../design/media.ts';
-import { usePage, useView } from '../../../store/use-page.ts';
+import { usePage, useView } from '../../../store/hooks/use-page.ts';
 
 /** In pixels: the top bar, the caption and the page's margin. */
 const frameHeight = 94;

@@ -2,8 +2,8 @@
 import { renderToString } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import type { Page } from '../../../store/page.ts';
-import { Store } from '../../../store/store.ts';
-import { PageContext } from '../../../store/use-page.ts';
+import { Store } from '../../../store/base/store.ts';
+import { PageContext } from '../../../store/hooks/use-page.ts';
 import { useShownStep } from './use-shown-step.ts';
 
 function Card() {
@@ -22,11 +22,12 @@ it.each([
   [999, 999, {}, 'green green green, done'],
   [999, 3000, { closeUp: {} }, 'green green green, done'],
   [999, 3000, { held: {} }, 'green green green, done'],
-])('with the map at %i of %i ms and %j, shows %s', (sceneMs, nowMs, apps, expected) => {
+])('with the map at %i of %i ms and %j, shows %s', (sceneMs, nowMs, shown, expected) => {
   const page = {
     lesson: new Store({ step: { checks, done: true } }),
     run: new Store({ sceneMs, nowMs }),
-    apps: new Store(apps),
+    apps: new Store(shown),
+    view: new Store(shown),
   } as unknown as Page;
 
   expect(

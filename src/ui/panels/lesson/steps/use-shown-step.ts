@@ -8,11 +8,10 @@
 // Invariants: it only delays what is shown, and never changes the lesson's progress. A goal without
 // a time, such as text in the terminal, isn't delayed. Once the map has caught up, nothing is.
 import type { StepState } from '#lesson/lesson-checker.ts';
-import { useApps, useLesson, useRun } from '../../../store/use-page.ts';
+import { useLesson, useRun, useHasCloseUp } from '../../../store/hooks/use-page.ts';
 
 /** A close-up isn't slowed, so a card beside one has nothing to wait for. */
-export const useShowsMap = (): boolean =>
-  useApps(({ closeUp, held }) => (closeUp ?? held) === undefined);
+export const useShowsMap = (): boolean => !useHasCloseUp();
 
 /** The current step, in which a goal counts as met only once the map has shown that moment. */
 export function useShownStep(): StepState | undefined {

@@ -5,12 +5,11 @@ import { type Lesson, type LessonStep, type StepPicture } from '#lesson/lesson.t
 import { actionsBetween } from '#lesson/on-call.ts';
 import { findCloseUp, findLit, lanesAt, manifestCloseUp, pictureAt } from '#lesson/staging.ts';
 import { focusAt } from '#lesson/step-focus.ts';
-import type { Subject } from '#scene/closeups/close-up.ts';
-import { sameData } from '#scene/history/diff.ts';
-import type { Focus } from '#scene/map/focus.ts';
-import { isWide } from '../../../design/wide.ts';
+import type { Subject } from '#scene/model/closeups/close-up.ts';
+import { sameData } from '#scene/record/diff.ts';
+import type { Focus } from '#scene/draw/map/focus.ts';
 import { lessonView } from '../lesson-cluster.ts';
-import { useLesson, usePage } from '../../../store/use-page.ts';
+import { useLesson, usePage } from '../../../store/hooks/use-page.ts';
 import type { Page } from '../../../store/page.ts';
 
 /** These step pictures use Machines as their background. The others use Apps. */
@@ -50,10 +49,9 @@ export function useStaging(lesson: Lesson, index: number | undefined, showsResul
     return () => stops.forEach((stop) => stop());
   }, [page, lesson, index, revealed]);
 
-  // The editor replaces the picture, so it closes when there is a result to see.
   const isDone = useLesson(({ step }) => step?.done === true && step.checks.length > 0);
   useEffect(() => {
-    if (isDone && page.view.state.enlarged === 'files') page.view.enlarge(undefined);
+    if (isDone) page.view.report({ type: 'goalsMet' });
   }, [page, isDone]);
 }
 
@@ -63,12 +61,11 @@ const needsMap = ({ solution }: LessonStep): boolean =>
 /** A step that is about a command's output has the terminal as its picture. */
 function stageTabs({ view, terminal }: Page, step: LessonStep, picture: StepPicture): void {
   const isEditing = terminal.state.edits[terminal.state.active] !== undefined;
-  if (!isWide() || isEditing) return;
+  if (isEditing) return;
 
   const isTerminal = picture === 'terminal' && !needsMap(step) && step.staging.holds === undefined;
-  view.enlarge(isTerminal ? 'terminal' : undefined);
-  if (isTerminal || hasCommand(step)) view.showTab('terminal');
-  view.showTab('card');
+  const beside = hasCommand(step) ? 'used' : 'unused';
+  view.report({ type: 'stepBegan', terminal: isTerminal ? 'asPicture' : beside });
 }
 
 /** Opens the step's subject, also one that appears later. Returns a function that stops doing so. */
@@ -104,15 +101,19 @@ function direct(page: Page, lesson: Lesson, picture: StepPicture, step: LessonSt
     const subject = isEarly ? undefined : (manifest ?? findCloseUp(picture, step, view));
     // The close-up tracks its subject, such as a pod's replacement, unless the learner has
     // navigated away from it.
-    if (sameData(subject, shown) || page.apps.state.closeUp !== shown) return;
+    if (sameData(subject, shown) || page.view.state.closeUp !== shown) return;
     shown = subject;
-    page.apps.showCloseUp(shown);
+    page.view.report({ type: 'closeUpChosen', subject: shown });
   };
 
   if (picture === 'timeline') {
     page.apps.askTimeline({ lanes: lanesAt(lesson.steps, lesson.steps.indexOf(step)) });
-    page.apps.showPicture(picture);
-  } else page.apps.showPicture(onMachines.includes(picture) ? 'machines' : 'apps');
+    page.view.report({ type: 'pictureChosen', picture });
+  } else
+    page.view.report({
+      type: 'pictureChosen',
+      picture: onMachines.includes(picture) ? 'machines' : 'apps',
+    });
 
   follow();
 

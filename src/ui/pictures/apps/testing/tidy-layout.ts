@@ -1,6 +1,6 @@
 // Invariants that every application layout must satisfy.
 import { expect } from 'vitest';
-import type { Space } from '#scene/apps/graph.ts';
+import type { Space } from '#scene/model/apps/graph.ts';
 import { layOutApps } from '../layout.ts';
 import type { Rect } from '../place-graph.ts';
 import type { Typesetting } from '../shapes.ts';

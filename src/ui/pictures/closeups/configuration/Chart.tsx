@@ -1,6 +1,6 @@
 // Draws how a chart's values fill its templates, above the revisions of its release.
-import { defineTexts } from '#actions/text.ts';
-import type { ChartModel, ChartValue } from '#scene/closeups/configuration/chart.ts';
+import { defineTexts } from '#text/text.ts';
+import type { ChartModel, ChartValue } from '#scene/model/closeups/configuration/chart.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { Arrow, More, Place } from '../parts.tsx';
 import css from './chart.module.css';

@@ -1,7 +1,7 @@
 // Draws a ConfigMap or Secret beside the values that one pod's containers see.
 import { Fragment } from 'react';
-import { defineTexts } from '#actions/text.ts';
-import type { ConfigModel } from '#scene/closeups/configuration/config.ts';
+import { defineTexts } from '#text/text.ts';
+import type { ConfigModel } from '#scene/model/closeups/configuration/config.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { Arrow, Breakable, commonTexts, ObjectName, usePodColor } from '../parts.tsx';
 import css from './config.module.css';

@@ -1,7 +1,7 @@
 // Draws the chain from a pod through its claim to a volume and its disk, and what outlives what.
 import { Database } from 'lucide-react';
-import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
-import type { VolumeModel } from '#scene/closeups/configuration/volume.ts';
+import { defineTexts, verbatim, type Sentence } from '#text/text.ts';
+import type { VolumeModel } from '#scene/model/closeups/configuration/volume.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { Arrow, Breakable, commonTexts, PodChip } from '../parts.tsx';
 import parts from '../parts.module.css';

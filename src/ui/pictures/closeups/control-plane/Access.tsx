@@ -1,7 +1,7 @@
 // Draws RBAC: a binding between its subject and its role, and a grid of what that allows.
 import { useState } from 'react';
-import { defineTexts } from '#actions/text.ts';
-import type { AccessModel, Permission } from '#scene/closeups/control-plane/access.ts';
+import { defineTexts } from '#text/text.ts';
+import type { AccessModel, Permission } from '#scene/model/closeups/control-plane/access.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { Arrow, Breakable, commonTexts, Mark, ObjectName } from '../parts.tsx';
 import css from './access.module.css';

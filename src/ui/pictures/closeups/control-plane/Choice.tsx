@@ -1,12 +1,12 @@
 // Draws the scheduler's decision as a table: first whether each node fits, then its scores.
 import * as m from 'motion/react-m';
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type {
   ChoiceModel,
   FeasibleNode,
   RefusedNodes,
   Capacity,
-} from '#scene/closeups/control-plane/choice.ts';
+} from '#scene/model/closeups/control-plane/choice.ts';
 import { bytes, cpu } from '../../../i18n/format.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { Mark, percent, PodChip } from '../parts.tsx';

@@ -1,7 +1,10 @@
 // Draws the etcd members with their timers, the messages between them, and the vote count.
 import { use, type CSSProperties } from 'react';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { ElectionMember, ElectionModel } from '#scene/closeups/control-plane/election.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type {
+  ElectionMember,
+  ElectionModel,
+} from '#scene/model/closeups/control-plane/election.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { HostContext } from '../context.ts';
 import {

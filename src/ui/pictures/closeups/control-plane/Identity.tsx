@@ -1,7 +1,7 @@
 // Draws a request's certificate or token beside the API server's checks.
-import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
-import { humanDuration } from '#api/meta/time.ts';
-import type { IdentityModel } from '#scene/closeups/control-plane/identity.ts';
+import { defineTexts, verbatim, type Sentence } from '#text/text.ts';
+import { humanDuration } from '#lib/time.ts';
+import type { IdentityModel } from '#scene/model/closeups/control-plane/identity.ts';
 import { minutesAndSeconds } from '../../../i18n/format.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { Arrow, Breakable, Mark, percent, Place } from '../parts.tsx';

@@ -1,7 +1,7 @@
 // Draws the instances of one component, the Lease that they compete for, and its renewals.
 import { use } from 'react';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { LeaseModel } from '#scene/closeups/control-plane/lease.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { LeaseModel } from '#scene/model/closeups/control-plane/lease.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { HostContext } from '../context.ts';
 import { Arrow, commonTexts, Pressable, Ring } from '../parts.tsx';

@@ -1,7 +1,7 @@
 // Draws a controller's desired count minus its current count, next to the tree of objects that it
 // watches and writes.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { LoopModel } from '#scene/closeups/control-plane/loop.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { LoopModel } from '#scene/model/closeups/control-plane/loop.ts';
 import { Pictogram } from '../../../design/pictograms.tsx';
 import { useSay } from '../../../i18n/say.ts';
 import { Arrow, commonTexts, PodChip, usePodColor } from '../parts.tsx';

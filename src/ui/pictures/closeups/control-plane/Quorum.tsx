@@ -1,6 +1,6 @@
 // Compares etcd clusters of three, four and five members. The reader chooses how many fail.
 import { useState } from 'react';
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts } from '#text/text.ts';
 import { Button } from '../../../design/Button.tsx';
 import { useSay } from '../../../i18n/say.ts';
 import { Mark, PowerSign } from '../parts.tsx';

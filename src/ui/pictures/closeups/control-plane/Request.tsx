@@ -1,10 +1,10 @@
 // Draws a request passing through the API server's stages, above the object that it carries.
 import { useState } from 'react';
 import * as m from 'motion/react-m';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { ManifestLine } from '#scene/closeups/control-plane/manifest-lines.ts';
-import type { RequestModel } from '#scene/closeups/control-plane/request.ts';
-import type { Gate } from '#scene/closeups/subject.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { ManifestLine } from '#scene/model/closeups/control-plane/manifest-lines.ts';
+import type { RequestModel } from '#scene/model/closeups/control-plane/request.ts';
+import type { Gate } from '#scene/model/closeups/subject.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { Arrow, Breakable, Mark, ObjectName } from '../parts.tsx';
 import parts from '../parts.module.css';

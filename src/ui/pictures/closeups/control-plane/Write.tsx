@@ -1,7 +1,7 @@
 // Draws one entry in each etcd member's log, the quorum, and the watchers of the change.
 import { Fragment, use } from 'react';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { WriteModel } from '#scene/closeups/control-plane/write.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { WriteModel } from '#scene/model/closeups/control-plane/write.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { HostContext } from '../context.ts';
 import { Arrow, Breakable, commonTexts, Majority, Mark, PowerSign, Pressable } from '../parts.tsx';

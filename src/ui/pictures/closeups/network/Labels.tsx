@@ -1,7 +1,7 @@
 // Draws pods with their labels as chips, and which of them a selector matches.
 import { use } from 'react';
-import { defineTexts } from '#actions/text.ts';
-import type { LabelledPod, LabelsModel } from '#scene/closeups/network/labels.ts';
+import { defineTexts } from '#text/text.ts';
+import type { LabelledPod, LabelsModel } from '#scene/model/closeups/network/labels.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { HostContext } from '../context.ts';
 import { commonTexts, Mark, Pressable, usePodColor } from '../parts.tsx';

@@ -1,7 +1,7 @@
 // Draws one request across the machines that it passes through, above the list of its hops.
 import { Fragment } from 'react';
-import { defineTexts } from '#actions/text.ts';
-import type { PathModel, Stop } from '#scene/closeups/network/path.ts';
+import { defineTexts } from '#text/text.ts';
+import type { PathModel, Stop } from '#scene/model/closeups/network/path.ts';
 import { Marked } from '../../../design/Marked.tsx';
 import { useSay } from '../../../i18n/say.ts';
 import { Arrow, Breakable, commonTexts, Mark, usePodColor, Values } from '../parts.tsx';
@@ -38,6 +38,7 @@ function byMachine(stops: readonly Stop[]): readonly (readonly [Stop, ...Stop[]]
 }
 
 export function Path({ model }: { readonly model: PathModel }) {
+  const say = useSay();
   const { lookups, stops, hops, current, policy } = model;
   const hasFailed = hops[current]?.isFailure === true && !hops[current].hasResponse;
   const linkTo = (stop: Stop) => {
@@ -65,6 +66,8 @@ export function Path({ model }: { readonly model: PathModel }) {
               <code key={at} className={addresses.length === 0 ? parts.faint : undefined}>
                 <Breakable text={name} />
                 {` → ${addresses.slice(0, 3).join(', ') || 'NXDOMAIN'}`}
+                {addresses.length > 3 &&
+                  ` ${say(commonTexts.more({ count: addresses.length - 3 }))}`}
               </code>
             ))}
           </div>

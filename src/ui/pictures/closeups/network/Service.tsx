@@ -1,7 +1,11 @@
 // Draws a Service as three columns: the pods that it selects, its EndpointSlice, and the rules.
 import { Fragment } from 'react';
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { IngressPolicy, ServiceModel, ServiceRow } from '#scene/closeups/network/service.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type {
+  IngressPolicy,
+  ServiceModel,
+  ServiceRow,
+} from '#scene/model/closeups/network/service.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { Arrow, commonTexts, PodChip } from '../parts.tsx';
 import parts from '../parts.module.css';
@@ -76,6 +80,7 @@ function LabelledPod({
 
 const maxCallers = 3;
 const maxStale = 2;
+const maxPorts = 2;
 
 /** The NetworkPolicy between the rules and the pods. */
 function Policy({ policy: { names, admits, isEnforced } }: { readonly policy: IngressPolicy }) {
@@ -106,6 +111,8 @@ export function Service({ model }: { readonly model: ServiceModel }) {
   const { clusterIP, selected, others, rules, focus, ingresses, mismatch } = model;
   const hasRules = focus !== 'slice';
   const rulesAuthor = hasRules && rules.ofNodes > 0 ? texts.onNodes(rules) : texts.byProxy();
+  // A port that serves both TCP and UDP is listed once.
+  const ports = [...new Set(model.ports.map((port) => say(texts.port(port))))];
   const isFollowing = selected.shown.some(({ isChosen }) => isChosen);
   return (
     <div className={css.service} data-focus={focus}>
@@ -124,11 +131,11 @@ export function Service({ model }: { readonly model: ServiceModel }) {
           <code>
             {model.host} → <b>{clusterIP ?? say(texts.headless())}</b>
           </code>
-          {/* A port that serves both TCP and UDP is listed once. */}
-          {[...new Set(model.ports.slice(0, 2).map((port) => say(texts.port(port))))].map(
-            (text) => (
-              <span key={text}>{text}</span>
-            ),
+          {ports.slice(0, maxPorts).map((text) => (
+            <span key={text}>{text}</span>
+          ))}
+          {ports.length > maxPorts && (
+            <span>{say(commonTexts.more({ count: ports.length - maxPorts }))}</span>
           )}
           {ingresses.length > 0 && (
             <span>{say(texts.ingress({ names: ingresses.join(', ') }))}</span>
@@ -207,8 +214,15 @@ export function Service({ model }: { readonly model: ServiceModel }) {
           {addresses.slice(0, maxCallers).map((address) => (
             <code key={address}>{address}</code>
           ))}
+          {addresses.length > maxCallers &&
+            say(commonTexts.more({ count: addresses.length - maxCallers }))}
         </p>
       ))}
+      {model.stale.length > maxStale && (
+        <p className={css.stale}>
+          {say(commonTexts.more({ count: model.stale.length - maxStale }))}
+        </p>
+      )}
       {model.policy !== undefined && <Policy policy={model.policy} />}
       {others.map((row) => (
         <div key={row.pod.key} className={css.other}>

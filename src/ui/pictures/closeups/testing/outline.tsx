@@ -3,8 +3,8 @@
 import { parseHTML } from 'linkedom';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect } from 'vitest';
-import type { CloseUp } from '#scene/closeups/close-up.ts';
-import type { PodTile } from '#scene/closeups/pod-tile.ts';
+import type { CloseUp } from '#scene/model/closeups/close-up.ts';
+import type { PodTile } from '#scene/model/closeups/pod-tile.ts';
 import { setUpTexts } from '../../../i18n/set-up.ts';
 import CloseUpView from '../CloseUpView.tsx';
 import type { CloseUpHost } from '../context.ts';

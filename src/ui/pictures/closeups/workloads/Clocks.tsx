@@ -1,6 +1,6 @@
 // Draws the two timers of a lost node, above a timeline of events.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { ClocksModel, Timer } from '#scene/closeups/workloads/clocks.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { ClocksModel, Timer } from '#scene/model/closeups/workloads/clocks.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { commonTexts, Ring, usePodColor } from '../parts.tsx';
 import { Bar, Beat, Span } from '../../timeline/parts.tsx';

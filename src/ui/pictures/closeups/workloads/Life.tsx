@@ -1,7 +1,7 @@
 // Draws one pod over time: each container's runs and waits, its probes, its memory, and its
 // termination.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { LifeContainer, LifeModel, LifeSpan } from '#scene/closeups/workloads/life.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { LifeContainer, LifeModel, LifeSpan } from '#scene/model/closeups/workloads/life.ts';
 import { bytes } from '../../../i18n/format.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { commonTexts, PodChip, usePodColor } from '../parts.tsx';

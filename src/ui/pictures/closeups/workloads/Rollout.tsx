@@ -1,7 +1,7 @@
 // Draws a rolling update as columns of old and new pods, between lines marking its two limits.
 import { use } from 'react';
-import { defineTexts } from '#actions/text.ts';
-import type { RolloutColumn, RolloutModel } from '#scene/closeups/workloads/rollout.ts';
+import { defineTexts } from '#text/text.ts';
+import type { RolloutColumn, RolloutModel } from '#scene/model/closeups/workloads/rollout.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { commonTexts, percent } from '../parts.tsx';
 import { colored } from '../../../design/colored.ts';

@@ -1,8 +1,8 @@
 // Draws an autoscaler over time: the load, the utilization against its target, and the number of
 // pods.
-import { defineTexts } from '#actions/text.ts';
-import type { Period } from '#scene/closeups/workloads/clocks.ts';
-import type { ScalingModel } from '#scene/closeups/workloads/scaling.ts';
+import { defineTexts } from '#text/text.ts';
+import type { Period } from '#scene/model/closeups/workloads/clocks.ts';
+import type { ScalingModel } from '#scene/model/closeups/workloads/scaling.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { commonTexts, Ring } from '../parts.tsx';
 import { Chart, Span } from '../../timeline/parts.tsx';

@@ -1,6 +1,6 @@
 // Draws the race at a pod's end: its SIGTERM against each node's rules.
-import { defineTexts } from '#actions/text.ts';
-import type { ShutdownModel } from '#scene/closeups/workloads/shutdown.ts';
+import { defineTexts } from '#text/text.ts';
+import type { ShutdownModel } from '#scene/model/closeups/workloads/shutdown.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { Span } from '../../timeline/parts.tsx';
 import { PodChip, usePodColor } from '../parts.tsx';

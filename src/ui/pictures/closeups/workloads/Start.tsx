@@ -1,6 +1,10 @@
 // Draws a pod as the kubelet builds it, beside the list of its stages.
-import { defineText, defineTexts, type Sentence } from '#actions/text.ts';
-import type { StartContainer, StartModel, StartStage } from '#scene/closeups/workloads/start.ts';
+import { defineText, defineTexts, type Sentence } from '#text/text.ts';
+import type {
+  StartContainer,
+  StartModel,
+  StartStage,
+} from '#scene/model/closeups/workloads/start.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { Arrow, Breakable, commonTexts, inSeconds, Mark, usePodColor } from '../parts.tsx';
 import parts from '../parts.module.css';

@@ -1,7 +1,7 @@
 // Each workload has one color, in its row and wherever else it appears. These are names for `colored`.
-import type { PodRecord } from '#scene/history/records.ts';
+import type { PodRecord } from '#scene/record/records.ts';
 import type { Page } from '../../../store/page.ts';
-import { isSystem } from '../../../store/picture/system-pods.ts';
+import { isSystem } from '../../../store/mirror/system-pods.ts';
 import type { Row } from './rows.ts';
 
 export function colorOfWorkload(page: Page, workload: Pick<Row, 'namespace' | 'name'>): string {

@@ -1,9 +1,9 @@
 // What the map is asked to draw, and how much of it is folded. The layout is a function of these.
-import type { Sentence } from '#actions/text.ts';
-import type { MachineRecord } from '#scene/history/records.ts';
-import type { MapDetails } from '#scene/map/details.ts';
-import type { Focus } from '#scene/map/focus.ts';
-import type { ElementId } from '#scene/story/story.ts';
+import type { Sentence } from '#text/text.ts';
+import type { MachineRecord } from '#scene/record/records.ts';
+import type { MapDetails } from '#scene/draw/map/details.ts';
+import type { Focus } from '#scene/draw/map/focus.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
 import type { Row } from './rows.ts';
 
 export interface MapContent {

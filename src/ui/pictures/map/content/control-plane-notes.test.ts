@@ -1,8 +1,8 @@
 // Tests what the map says about a control plane in each state.
 import { expect, it } from 'vitest';
-import { formatText } from '#actions/formats.ts';
-import { cluster, type LiteralCluster } from '#scene/diagnosis/testing/literal-cluster.ts';
-import { SceneStore } from '../../../store/picture/scene-store.ts';
+import { formatText } from '#text/formats.ts';
+import { cluster, type LiteralCluster } from '#scene/judge/diagnosis/testing/literal-cluster.ts';
+import { SceneStore } from '../../../store/mirror/scene-store.ts';
 import type { Heading } from '../layout/plan.ts';
 import { controlPlaneNote } from './control-plane-notes.ts';
 

@@ -1,8 +1,8 @@
 // What the map says beside the control plane's rows: etcd, the API servers and the control loops.
-import type { Sentence } from '#actions/text.ts';
-import { shortMachine } from '#scene/history/names.ts';
-import { isInCharge } from '#scene/history/well-known.ts';
-import { type SceneState, machineFacts } from '../../../store/picture/scene-store.ts';
+import type { Sentence } from '#text/text.ts';
+import { shortMachine } from '#scene/record/names.ts';
+import { isInCharge } from '#scene/record/well-known.ts';
+import { type SceneState, machineFacts } from '../../../store/mirror/scene-store.ts';
 import type { Heading } from '../layout/plan.ts';
 import { chipProcess } from '../machines/looks.ts';
 import { etcdFactsAt } from '../machines/machine-look.ts';

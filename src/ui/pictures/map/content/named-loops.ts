@@ -1,6 +1,6 @@
 // Decides which control loop gets the room for its name, on a master that is too narrow for both.
-import { componentElementId, type ElementId } from '#scene/story/story.ts';
-import type { SceneState } from '../../../store/picture/scene-store.ts';
+import { componentElementId, type ElementId } from '#scene/tell/story/story.ts';
+import type { SceneState } from '../../../store/mirror/scene-store.ts';
 import { chipProcess, controlLoops, processLook } from '../machines/looks.ts';
 
 function loopToName(scene: SceneState, master: string, lit: readonly ElementId[]) {

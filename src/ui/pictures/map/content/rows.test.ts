@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { PodRecord } from '#scene/history/records.ts';
+import type { PodRecord } from '#scene/record/records.ts';
 import { countCompletions, createRow, isStarting, rowsOf, type Row } from './rows.ts';
 import { object, ownedBy, pod, service } from '../testing/literals.ts';
 

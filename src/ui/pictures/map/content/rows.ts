@@ -1,13 +1,13 @@
 // The map's workload rows: which pods belong together, and which Services send to them.
-import { selects } from '#scene/diagnosis/impact.ts';
-import type { ObjectRecord, PodRecord } from '#scene/history/records.ts';
-import { rowId } from '#scene/map/focus.ts';
-import type { ElementId } from '#scene/story/story.ts';
-import { parseRef } from '#scene/view/catalog.ts';
-import { isComponentPod } from '../../../store/picture/scene-store.ts';
-import { workloadKinds } from '../../../store/picture/scene-store.ts';
-import { countReady, podVerdict } from '#scene/facts/verdicts.ts';
-import { append } from '#api/meta/collections.ts';
+import { selects } from '#scene/judge/diagnosis/impact.ts';
+import type { ObjectRecord, PodRecord } from '#scene/record/records.ts';
+import { rowId } from '#scene/draw/map/focus.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
+import { parseRef } from '#scene/model/catalog.ts';
+import { isComponentPod } from '../../../store/mirror/scene-store.ts';
+import { workloadKinds } from '../../../store/mirror/scene-store.ts';
+import { countReady, podVerdict } from '#scene/model/facts/verdicts.ts';
+import { append } from '#lib/collections.ts';
 
 /** One or more Services with the same endpoints, drawn as one line. */
 export interface ServiceLine {

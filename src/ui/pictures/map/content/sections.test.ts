@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { namespaceId, noFocus, type Focus } from '#scene/map/focus.ts';
+import { namespaceId, noFocus, type Focus } from '#scene/draw/map/focus.ts';
 import type { MapContent } from './content.ts';
 import { createRow } from './rows.ts';
 import { sectionsOf, sharedPrefix } from './sections.ts';

@@ -1,11 +1,11 @@
 // Puts the rows under their namespaces' headings, and decides which namespaces are folded.
-import { namespaceId } from '#scene/map/focus.ts';
-import { isSystemNamespace } from '#scene/view/application.ts';
-import { isSystem } from '../../../store/picture/system-pods.ts';
+import { namespaceId } from '#scene/draw/map/focus.ts';
+import { isSystemNamespace } from '#scene/model/application.ts';
+import { isSystem } from '../../../store/mirror/system-pods.ts';
 import type { Fit, MapContent } from './content.ts';
 import { createRow, isFailing, type Row } from './rows.ts';
 import { measure } from '../layout/wrap.ts';
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
 
 export interface Section {
   /** Its heading. Its pods are those of the rows that are folded into it. */

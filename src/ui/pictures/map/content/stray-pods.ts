@@ -1,7 +1,7 @@
 // Finds the pods that run on a machine although the API doesn't have them, as after etcd has lost
 // its data. A machine shows what runs on it.
-import type { PodRecord, ProcessRecord } from '#scene/history/records.ts';
-import type { SceneState } from '../../../store/picture/scene-store.ts';
+import type { PodRecord, ProcessRecord } from '#scene/record/records.ts';
+import type { SceneState } from '../../../store/mirror/scene-store.ts';
 import { createRow, type Row } from './rows.ts';
 
 /** With more machines than this, most have no column, and looking at each would take too long. */

@@ -1,8 +1,8 @@
 // Decides where the pods' countdowns go: beside each pod, or once on a node that is about to lose them all.
-import type { WaitRecord } from '#scene/history/records.ts';
-import { podElementId } from '#scene/story/story.ts';
-import type { SceneState } from '../../../store/picture/scene-store.ts';
-import { isSystem } from '../../../store/picture/system-pods.ts';
+import type { WaitRecord } from '#scene/record/records.ts';
+import { podElementId } from '#scene/tell/story/story.ts';
+import type { SceneState } from '../../../store/mirror/scene-store.ts';
+import { isSystem } from '../../../store/mirror/system-pods.ts';
 
 /** The pods of one node get their timers a few milliseconds apart. */
 export const togetherMs = 1000;

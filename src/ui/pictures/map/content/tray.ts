@@ -1,11 +1,11 @@
 // Which pods are in the tray "No node yet": the newest that lack a node, and those that the playback
 // hasn't placed yet.
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import type { PodRecord } from '#scene/history/records.ts';
-import { jobOf } from '#scene/history/well-known.ts';
-import type { ElementId } from '#scene/story/story.ts';
-import type { SceneState } from '../../../store/picture/scene-store.ts';
-import { isSystem } from '../../../store/picture/system-pods.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import type { PodRecord } from '#scene/record/records.ts';
+import { jobOf } from '#scene/record/well-known.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
+import type { SceneState } from '../../../store/mirror/scene-store.ts';
+import { isSystem } from '../../../store/mirror/system-pods.ts';
 import type { Row } from './rows.ts';
 
 /** More than these wait in their rows' tags. */

@@ -2,17 +2,17 @@
 import { useMemo, useState } from 'react';
 import { shallow, useShallow } from 'zustand/shallow';
 
-import { cloudBalancer } from '#scene/history/well-known.ts';
-import { controlPlaneId, namespaceId, type Focus } from '#scene/map/focus.ts';
-import { objectElementId, type ElementId } from '#scene/story/story.ts';
-import { demoNamespace } from '#scene/view/subject.ts';
+import { cloudBalancer } from '#scene/record/well-known.ts';
+import { controlPlaneId, namespaceId, type Focus } from '#scene/draw/map/focus.ts';
+import { objectElementId, type ElementId } from '#scene/tell/story/story.ts';
+import { demoNamespace } from '#scene/model/subject.ts';
 import { say } from '../../../i18n/say.ts';
-import { partsTaught } from '../../../store/lesson/lesson-state.ts';
-import { rankScene, type SceneState, machineFacts } from '../../../store/picture/scene-store.ts';
-import { useShownProblems } from '../../../store/picture/shown-problems.ts';
-import { isSystem } from '../../../store/picture/system-pods.ts';
-import { useApps, useFocus, useLesson, usePage, useRun } from '../../../store/use-page.ts';
-import { useScene, useStory, useView } from '../../../store/use-page.ts';
+import { partsTaught } from '../../../store/lesson/lesson-store.ts';
+import { rankScene, type SceneState, machineFacts } from '../../../store/mirror/scene-store.ts';
+import { useShownProblems } from '../../../store/hooks/shown-problems.ts';
+import { isSystem } from '../../../store/mirror/system-pods.ts';
+import { useApps, useFocus, useLesson, usePage, useRun } from '../../../store/hooks/use-page.ts';
+import { useScene, useStory, useView } from '../../../store/hooks/use-page.ts';
 import type { MapContent } from './content.ts';
 import { minColumns } from '../layout/node-layout.ts';
 import { machineOfElement } from '../motion/routes.ts';
@@ -23,7 +23,7 @@ import { namedLoopsOf } from './named-loops.ts';
 import { timedPodsOf } from './timers.ts';
 import { isBalancerOfNote, trayPodsOf, withHeld } from './tray.ts';
 import { useAppClient } from '../light.ts';
-import { countReady, isLost } from '#scene/facts/verdicts.ts';
+import { countReady, isLost } from '#scene/model/facts/verdicts.ts';
 
 /** The same array for as long as its items are the same, so that the map isn't laid out again. */
 function useSame(items: readonly string[]): readonly string[] {

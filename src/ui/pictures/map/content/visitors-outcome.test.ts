@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { formatText } from '#actions/formats.ts';
-import type { TrafficRecord } from '#scene/history/records.ts';
+import { formatText } from '#text/formats.ts';
+import type { TrafficRecord } from '#scene/record/records.ts';
 import { describeVisitors, visitorsOutcome } from './visitors-outcome.ts';
 
 const client = (target: string, ok: number, failed: number): TrafficRecord => ({

@@ -1,8 +1,8 @@
 // What the map's Visitors line says. It's about one Service, because two apps' requests are never
 // added together.
-import type { Sentence } from '#actions/text.ts';
-import { failedPercent, recentStatus } from '#scene/diagnosis/visitors.ts';
-import type { TrafficRecord } from '#scene/history/records.ts';
+import type { Sentence } from '#text/text.ts';
+import { failedPercent, recentStatus } from '#scene/judge/diagnosis/visitors.ts';
+import type { TrafficRecord } from '#scene/record/records.ts';
 import { parseAddress, serviceOfTarget } from '#wire/address.ts';
 import { notes } from '../texts.ts';
 

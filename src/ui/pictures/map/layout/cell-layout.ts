@@ -1,13 +1,13 @@
 // Places some pods of one row in one area: as cards, by name, as squares, or as their number.
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { shortPod } from '#scene/history/names.ts';
-import type { PodRecord } from '#scene/history/records.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import { shortPod } from '#scene/record/names.ts';
+import type { PodRecord } from '#scene/record/records.ts';
 import type { MapContent } from '../content/content.ts';
 import { bottom, clamp, right, type Rect } from './geometry.ts';
 import type { PodMark, Timer } from './plan.ts';
 import type { Row } from '../content/rows.ts';
 import { heightOfTexts, lineHeight, measure, wrap, wrapFacts } from './wrap.ts';
-import { podVerdict } from '#scene/facts/verdicts.ts';
+import { podVerdict } from '#scene/model/facts/verdicts.ts';
 import { podWords } from '../texts.ts';
 
 /** Its height follows from what it holds. */

@@ -1,8 +1,8 @@
 // Places the top of the map: the control plane's machines, their components and the edges between
 // them.
-import type { MachineRecord } from '#scene/history/records.ts';
-import { showsComponent } from '#scene/map/focus.ts';
-import { componentElementId } from '#scene/story/story.ts';
+import type { MachineRecord } from '#scene/record/records.ts';
+import { showsComponent } from '#scene/draw/map/focus.ts';
+import { componentElementId } from '#scene/tell/story/story.ts';
 import { pictureLabels } from '../../labels.ts';
 import type { Form, MapContent } from '../content/content.ts';
 import { controlLoops } from '../machines/looks.ts';

@@ -1,8 +1,8 @@
 // Shares out the map's space. The window and the machines decide how large things are, and the rows
 // decide only what is folded.
-import { controlPlaneId, shows } from '#scene/map/focus.ts';
+import { controlPlaneId, shows } from '#scene/draw/map/focus.ts';
 import type { Size } from '../../../design/size.ts';
-import { isSystem } from '../../../store/picture/system-pods.ts';
+import { isSystem } from '../../../store/mirror/system-pods.ts';
 import { maxCardLines } from './cell-layout.ts';
 import type { Fit, MapContent } from '../content/content.ts';
 import { clamp } from './geometry.ts';

@@ -1,5 +1,5 @@
 // Places what is left of a row's pods: its name, its count, its Service and its pods without a node.
-import type { PodRecord } from '#scene/history/records.ts';
+import type { PodRecord } from '#scene/record/records.ts';
 import { placeWaiting, widthToWait } from './cell-layout.ts';
 import type { MapContent } from '../content/content.ts';
 import { bottom, type Rect } from './geometry.ts';

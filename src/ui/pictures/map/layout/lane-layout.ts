@@ -1,7 +1,7 @@
 // Places the lane between the control plane and the nodes: kubectl, the load balancer, and whatever
 // acts from outside the cluster.
-import { jobOf } from '#scene/history/well-known.ts';
-import { machineElementId } from '#scene/story/story.ts';
+import { jobOf } from '#scene/record/well-known.ts';
+import { machineElementId } from '#scene/tell/story/story.ts';
 import type { MapContent } from '../content/content.ts';
 import { standing, type ControlPlaneBand } from './control-plane-layout.ts';
 import { bottom, clamp, leftOf, midX, midY, right, rightOf, rounded } from './geometry.ts';

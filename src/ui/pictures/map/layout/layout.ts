@@ -1,11 +1,11 @@
 // The map's layout: one pure function from records, a focus and a size to everything that is drawn.
 // Columns are machines, and rows are what spans machines. From the top, it has the control plane,
 // a lane where its clients' edges meet, and the nodes with a row for each workload.
-import type { MachineRecord } from '#scene/history/records.ts';
-import { controlPlaneId, namespaceId, shows, showsComponent } from '#scene/map/focus.ts';
-import type { Fact } from '#scene/map/layer.ts';
+import type { MachineRecord } from '#scene/record/records.ts';
+import { controlPlaneId, namespaceId, shows, showsComponent } from '#scene/draw/map/focus.ts';
+import type { Fact } from '#scene/draw/map/layer.ts';
 import type { Size } from '../../../design/size.ts';
-import { isSystem } from '../../../store/picture/system-pods.ts';
+import { isSystem } from '../../../store/mirror/system-pods.ts';
 import type { Fit, MapContent } from '../content/content.ts';
 import { emptyBand, layoutControlPlane, layoutFolded } from './control-plane-layout.ts';
 import { layoutManaged, layoutPlainMasters } from './control-plane-layout.ts';

@@ -1,6 +1,6 @@
 // Places the nodes as columns, each with its agents above the runtime that holds its pods.
-import type { MachineRecord } from '#scene/history/records.ts';
-import { showsComponent, type Focus } from '#scene/map/focus.ts';
+import type { MachineRecord } from '#scene/record/records.ts';
+import { showsComponent, type Focus } from '#scene/draw/map/focus.ts';
 import type { Fit } from '../content/content.ts';
 import { standing, tileIn } from './control-plane-layout.ts';
 import { clamp, leftOf, midX, midY, right, rightOf } from './geometry.ts';

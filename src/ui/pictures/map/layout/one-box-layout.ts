@@ -1,6 +1,6 @@
 // Places a figure's control plane as one box, however many masters it has.
-import type { MachineRecord } from '#scene/history/records.ts';
-import { componentElementId } from '#scene/story/story.ts';
+import type { MachineRecord } from '#scene/record/records.ts';
+import { componentElementId } from '#scene/tell/story/story.ts';
 import { tileIn, type ControlPlaneBand } from './control-plane-layout.ts';
 import { bottom, bottomOf, leftOf, midX, right, rightOf, rounded } from './geometry.ts';
 import { spread, type Box, type Edge, type Frame, type Tile } from './plan.ts';

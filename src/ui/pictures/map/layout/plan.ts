@@ -1,7 +1,7 @@
 // What the map's layout is made of. `layout.ts` computes it, and the components only draw it.
-import type { PodRecord } from '#scene/history/records.ts';
-import type { Fact } from '#scene/map/layer.ts';
-import type { ElementId } from '#scene/story/story.ts';
+import type { PodRecord } from '#scene/record/records.ts';
+import type { Fact } from '#scene/draw/map/layer.ts';
+import type { ElementId } from '#scene/tell/story/story.ts';
 import type { Size } from '../../../design/size.ts';
 import type { Fit } from '../content/content.ts';
 import type { Line, Rect } from './geometry.ts';

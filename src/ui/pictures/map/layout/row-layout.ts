@@ -1,7 +1,7 @@
 // Places the rows across the columns: headings, labels, pods, Service lines and countdowns.
-import { podVerdict } from '#scene/facts/verdicts.ts';
-import type { PodRecord } from '#scene/history/records.ts';
-import { quote, type Fact } from '#scene/map/layer.ts';
+import { podVerdict } from '#scene/model/facts/verdicts.ts';
+import type { PodRecord } from '#scene/record/records.ts';
+import { quote, type Fact } from '#scene/draw/map/layer.ts';
 import {
   bottomOfAll,
   omitsContainers,
@@ -26,7 +26,7 @@ import { canOpen, type Row } from '../content/rows.ts';
 import type { Section } from '../content/sections.ts';
 import { tiersOf, type Tier } from './tiers.ts';
 import { heightOfTexts, lineHeight, measure, wrapFacts } from './wrap.ts';
-import { append } from '#api/meta/collections.ts';
+import { append } from '#lib/collections.ts';
 
 export interface RowContext {
   readonly content: MapContent;

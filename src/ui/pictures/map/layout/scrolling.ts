@@ -1,6 +1,6 @@
 // Where the rows may stop when they scroll, so that none is cut through its text. All values are
 // distances from the top of the first row.
-import type { PodRecord } from '#scene/history/records.ts';
+import type { PodRecord } from '#scene/record/records.ts';
 import { bottom } from './geometry.ts';
 import type { MapLayout } from './plan.ts';
 

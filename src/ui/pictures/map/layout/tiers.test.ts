@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { PodRecord } from '#scene/history/records.ts';
-import type { RowDetails } from '#scene/map/details.ts';
-import { quote } from '#scene/map/layer.ts';
+import type { PodRecord } from '#scene/record/records.ts';
+import type { RowDetails } from '#scene/draw/map/details.ts';
+import { quote } from '#scene/draw/map/layer.ts';
 import { createRow, type Row } from '../content/rows.ts';
 import { content, object, ownedBy, pod } from '../testing/literals.ts';
 import { tiersOf } from './tiers.ts';

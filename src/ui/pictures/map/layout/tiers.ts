@@ -1,12 +1,12 @@
 // Splits a row with cards into tiers: one for each revision or Job, one for the pods that can't be
 // scheduled, and those that the layer adds.
-import { shortImage } from '#scene/history/names.ts';
-import type { ObjectRecord, PodRecord } from '#scene/history/records.ts';
-import type { RowDetails } from '#scene/map/details.ts';
-import { quote, type Fact, type NodeLine } from '#scene/map/layer.ts';
+import { shortImage } from '#scene/record/names.ts';
+import type { ObjectRecord, PodRecord } from '#scene/record/records.ts';
+import type { RowDetails } from '#scene/draw/map/details.ts';
+import { quote, type Fact, type NodeLine } from '#scene/draw/map/layer.ts';
 import type { Row } from '../content/rows.ts';
 import { headings } from '../texts.ts';
-import { countReady } from '#scene/facts/verdicts.ts';
+import { countReady } from '#scene/model/facts/verdicts.ts';
 
 export interface Tier extends NodeLine {
   readonly id: string;

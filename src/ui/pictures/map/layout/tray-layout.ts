@@ -1,5 +1,5 @@
 // Places the tray "No node yet" over the lane, with as many of its pods as fit.
-import type { PodRecord } from '#scene/history/records.ts';
+import type { PodRecord } from '#scene/record/records.ts';
 import type { MapContent } from '../content/content.ts';
 import type { Row } from '../content/rows.ts';
 import { headings } from '../texts.ts';

@@ -3,8 +3,8 @@
 import { useMemo, useState } from 'react';
 import { shallow } from 'zustand/shallow';
 import type { Size } from '../../../design/size.ts';
-import { isSystem } from '../../../store/picture/system-pods.ts';
-import { useFocus, useLesson, usePage, useScene, useStory } from '../../../store/use-page.ts';
+import { isSystem } from '../../../store/mirror/system-pods.ts';
+import { useFocus, useLesson, usePage, useScene, useStory } from '../../../store/hooks/use-page.ts';
 import type { MapContent } from '../content/content.ts';
 import { chooseFit, roomIn, sideOf } from './fit.ts';
 import { layoutMap } from './layout.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { quote } from '#scene/map/layer.ts';
+import { quote } from '#scene/draw/map/layer.ts';
 import { content } from '../testing/literals.ts';
 import { heightOfTexts, lineHeight, measure, wrap, wrapFacts } from './wrap.ts';
 

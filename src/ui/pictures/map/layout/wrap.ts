@@ -1,6 +1,6 @@
 // Breaks text into lines without a browser, so that the layout knows every height in advance.
-import type { Sentence } from '#actions/text.ts';
-import type { Fact } from '#scene/map/layer.ts';
+import type { Sentence } from '#text/text.ts';
+import type { Fact } from '#scene/draw/map/layer.ts';
 import type { Text } from './plan.ts';
 
 export const lineHeight = 15;

@@ -3,12 +3,12 @@ import { memo } from 'react';
 import { Handle, Position, type Node, type NodeProps } from '@xyflow/react';
 import { TriangleAlert } from 'lucide-react';
 import { useShallow } from 'zustand/shallow';
-import type { ProcessRecord, RaftRecord, WaitRecord } from '#scene/history/records.ts';
-import { componentElementId, machineElementId } from '#scene/story/story.ts';
-import { jobOf } from '#scene/history/well-known.ts';
+import type { ProcessRecord, RaftRecord, WaitRecord } from '#scene/record/records.ts';
+import { componentElementId, machineElementId } from '#scene/tell/story/story.ts';
+import { jobOf } from '#scene/record/well-known.ts';
 import { hasPictogram, Pictogram } from '../../../design/pictograms.tsx';
 import { useSay, type Say } from '../../../i18n/say.ts';
-import { usePage, useScene, useStory, useView } from '../../../store/use-page.ts';
+import { usePage, useScene, useStory, useView } from '../../../store/hooks/use-page.ts';
 import { CountdownRing, useWait } from '../motion/Countdown.tsx';
 import { useAppClient, useIsOnWay } from '../light.ts';
 import { chipProcess, isControlPlanePart, processLook } from './looks.ts';
@@ -20,7 +20,7 @@ import { measure } from '../layout/wrap.ts';
 import { pictureLabels } from '../../labels.ts';
 import { uiLabels } from '../../../labels/ui.ts';
 import css from '../map.module.css';
-import { machineFacts } from '../../../store/picture/scene-store.ts';
+import { machineFacts } from '../../../store/mirror/scene-store.ts';
 
 export type ComponentNodeType = Node<{ readonly tile: Tile }, 'component'>;
 

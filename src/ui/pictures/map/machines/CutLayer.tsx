@@ -10,7 +10,7 @@ import { cutOff } from './cut-line.ts';
 import type { Point } from '../layout/geometry.ts';
 import { useLayout } from '../map-context.ts';
 import type { MapLayout } from '../layout/plan.ts';
-import { useView, usePage } from '../../../store/use-page.ts';
+import { useView, usePage } from '../../../store/hooks/use-page.ts';
 import { uiLabels } from '../../../labels/ui.ts';
 import { etcdLabels } from '../../../labels/etcd.ts';
 import css from '../map.module.css';

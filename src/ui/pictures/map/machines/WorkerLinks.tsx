@@ -1,13 +1,13 @@
 // Faults between two workers. The map has no edge between them that could show one.
-import { defineTexts } from '#actions/text.ts';
-import { shortMachine } from '#scene/history/names.ts';
-import type { FaultRecord } from '#scene/history/records.ts';
+import { defineTexts } from '#text/text.ts';
+import { shortMachine } from '#scene/record/names.ts';
+import type { FaultRecord } from '#scene/record/records.ts';
 import { useSay } from '../../../i18n/say.ts';
-import { useScene } from '../../../store/use-page.ts';
+import { useScene } from '../../../store/hooks/use-page.ts';
 import { bottom, pathOf, rounded } from '../layout/geometry.ts';
 import { useLayout } from '../map-context.ts';
 import css from '../map.module.css';
-import { machinesOf, sidesOf } from '#scene/history/network-rules.ts';
+import { machinesOf, sidesOf } from '#scene/record/network-rules.ts';
 
 const texts = defineTexts('map.link', {
   cut: '{{ends}} cut',

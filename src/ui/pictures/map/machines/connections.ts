@@ -1,8 +1,8 @@
 // Decides how each edge is drawn, from the connections that the simulation has.
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { separates } from '#scene/history/network-rules.ts';
-import type { FaultRecord, WireRecord } from '#scene/history/records.ts';
-import type { SceneState } from '../../../store/picture/scene-store.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import { separates } from '#scene/record/network-rules.ts';
+import type { FaultRecord, WireRecord } from '#scene/record/records.ts';
+import type { SceneState } from '../../../store/mirror/scene-store.ts';
 import { chipProcess, chipProgram } from './looks.ts';
 import { hubId, type Edge, type Tile } from '../layout/plan.ts';
 

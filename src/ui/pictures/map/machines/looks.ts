@@ -6,11 +6,11 @@ import type {
   NodeRecord,
   PodRecord,
   ProcessRecord,
-} from '#scene/history/records.ts';
-import { isolates, sidesOf } from '#scene/history/network-rules.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import type { Space } from '#scene/apps/graph.ts';
-import { isSystem } from '../../../store/picture/system-pods.ts';
+} from '#scene/record/records.ts';
+import { isolates, sidesOf } from '#scene/record/network-rules.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import type { Space } from '#scene/model/apps/graph.ts';
+import { isSystem } from '../../../store/mirror/system-pods.ts';
 import type { Page } from '../../../store/page.ts';
 
 export const isNodeRole = (role: MachineRecord['role']): boolean =>

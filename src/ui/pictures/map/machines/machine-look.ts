@@ -1,7 +1,7 @@
 // Decides the appearance and labels of a machine and its components. Each state has one appearance.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { MachineRecord, NodeRecord, ProcessRecord } from '#scene/history/records.ts';
-import { type SceneState, machineFacts } from '../../../store/picture/scene-store.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import type { MachineRecord, NodeRecord, ProcessRecord } from '#scene/record/records.ts';
+import { type SceneState, machineFacts } from '../../../store/mirror/scene-store.ts';
 import { chipProcess, chipProgram, nodeState, processLook, type NodeState } from './looks.ts';
 
 const texts = defineTexts('map', {

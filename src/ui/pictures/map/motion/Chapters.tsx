@@ -1,10 +1,10 @@
 // The numbers of the chapters so far, each at its actor.
 import { useEffect, useState, type RefObject } from 'react';
-import type { Chapter } from '#scene/story/chapters.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
 import { ChapterNumber } from '../../../design/ChapterNumber.tsx';
 import { useIsWide } from '../../../design/wide.ts';
-import type { EventId } from '../../../store/types.ts';
-import { useLesson, useRun, useStory } from '../../../store/use-page.ts';
+import type { EventId } from '../../../store/base/types.ts';
+import { useLesson, useRun, useStory } from '../../../store/hooks/use-page.ts';
 import { useLayout } from '../map-context.ts';
 import { placeOfActor } from './routes.ts';
 import css from './chapters.module.css';

@@ -1,12 +1,12 @@
 // A timer that a component has reported, as a pill with words or as a ring.
-import { defineText } from '#actions/text.ts';
-import type { WaitRecord } from '#scene/history/records.ts';
+import { defineText } from '#text/text.ts';
+import type { WaitRecord } from '#scene/record/records.ts';
 import { timeLeft } from '../../../i18n/format.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { useLanguage } from '../../../i18n/set-up.ts';
-import { rankScene, machineFacts } from '../../../store/picture/scene-store.ts';
+import { rankScene, machineFacts } from '../../../store/mirror/scene-store.ts';
 import { minSkipMs, skipWait } from '../../../store/commands/skip-wait.ts';
-import { useLesson, usePage, useRun, useScene } from '../../../store/use-page.ts';
+import { useLesson, usePage, useRun, useScene } from '../../../store/hooks/use-page.ts';
 import { countdowns, overdue } from '../texts.ts';
 import { togetherMs } from '../content/timers.ts';
 import css from '../map.module.css';

@@ -1,17 +1,17 @@
 // The background motion. Each dot is a traced message or call that the worker has sampled. The
 // browser animates them, so React doesn't render for them.
-import { defineText } from '#actions/text.ts';
+import { defineText } from '#text/text.ts';
 import { useEffect, useRef } from 'react';
-import type { Sentence } from '#actions/text.ts';
-import type { Call } from '#scene/causes/call.ts';
+import type { Sentence } from '#text/text.ts';
+import type { Call } from '#scene/model/causes/call.ts';
 import type { CallFailure } from '#wire/call-failure.ts';
-import { shortMachine } from '#scene/history/names.ts';
-import { componentElementId } from '#scene/story/story.ts';
+import { shortMachine } from '#scene/record/names.ts';
+import { componentElementId } from '#scene/tell/story/story.ts';
 import type { Dot } from '#session/protocol.ts';
 import { prefersReducedMotion } from '../../../design/media.ts';
 import { useSay, type Say } from '../../../i18n/say.ts';
 import type { Page } from '../../../store/page.ts';
-import { usePage } from '../../../store/use-page.ts';
+import { usePage } from '../../../store/hooks/use-page.ts';
 import {
   clamp,
   keyframesAlong,

@@ -1,12 +1,12 @@
 // The messages of a story's step or of slow motion's hop. In slow motion, a bead travels along
 // their edges. The label rests where it covers no name.
 import { useLayoutEffect, useRef } from 'react';
-import type { Arrow } from '#scene/story/story.ts';
+import type { Arrow } from '#scene/tell/story/story.ts';
 import { prefersReducedMotion } from '../../../design/media.ts';
 import { useSay } from '../../../i18n/say.ts';
-import type { SceneState } from '../../../store/picture/scene-store.ts';
-import { shownStep, shownHop } from '../../../store/activity/story-store.ts';
-import { usePage, useStory } from '../../../store/use-page.ts';
+import type { SceneState } from '../../../store/mirror/scene-store.ts';
+import { shownStep, shownHop } from '../../../store/mirror/story-store.ts';
+import { usePage, useStory } from '../../../store/hooks/use-page.ts';
 import { keyframesAlong, lengthOf, partOf, pathOf, textWidth } from '../layout/geometry.ts';
 import type { Line, Point } from '../layout/geometry.ts';
 import { useLayout } from '../map-context.ts';

@@ -2,11 +2,11 @@
 // plays, and each pod's birth. `LONG_TESTS=1` plays them all, and prints how often each exception applied.
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
-import type { Chapter } from '#scene/story/chapters.ts';
-import { experiments, followUps } from '#scene/story/testing/experiments.ts';
-import { playActions } from '#scene/story/testing/play.ts';
-import { say } from '#scene/story/testing/words.ts';
-import type { Snapshot } from '#scene/view/snapshot.ts';
+import type { Chapter } from '#scene/tell/story/chapters.ts';
+import { experiments, followUps } from '#scene/tell/story/testing/experiments.ts';
+import { playActions } from '#scene/tell/story/testing/play.ts';
+import { say } from '#scene/tell/story/testing/words.ts';
+import type { Snapshot } from '#scene/model/snapshot.ts';
 import { SlowMotion } from '#session/playback/slow-motion.ts';
 import type { LiveRun } from '#session/run/live-run.ts';
 import { rowsOf } from '../content/rows.ts';
@@ -16,7 +16,7 @@ import { BirthWatch } from '../testing/birth-watch.ts';
 import { content } from '../testing/literals.ts';
 import { machineOfElement, placeOfActor } from './routes.ts';
 
-const folder = 'src/scene/story/testdata';
+const folder = 'src/scene/tell/story/testdata';
 const ofStories = readdirSync(folder)
   .filter((name) => name.endsWith('.txt'))
   .map((name) => [name, readFileSync(`${folder}/${name}`, 'utf8').split('----')[0] ?? '']);

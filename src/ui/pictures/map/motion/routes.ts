@@ -1,8 +1,8 @@
 // The lines that dots and tokens follow. Control plane messages stay on the edges. An application's
 // calls never use those: they follow the Service lines.
-import type { Call } from '#scene/causes/call.ts';
-import type { PodRecord } from '#scene/history/records.ts';
-import { type ElementId, podElementId } from '#scene/story/story.ts';
+import type { Call } from '#scene/model/causes/call.ts';
+import type { PodRecord } from '#scene/record/records.ts';
+import { type ElementId, podElementId } from '#scene/tell/story/story.ts';
 import { bottom, bottomOf, clamp, midX, midY, overlap, partOf, right } from '../layout/geometry.ts';
 import { rightOf, rounded } from '../layout/geometry.ts';
 import type { Line, Point, Rect } from '../layout/geometry.ts';

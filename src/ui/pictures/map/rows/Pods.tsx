@@ -1,12 +1,12 @@
 // A pod in its row: as a card, by name or as a square. Many pods are one bar.
 import { memo } from 'react';
 import { Check, X } from 'lucide-react';
-import { selects } from '#scene/diagnosis/impact.ts';
-import type { PodRecord } from '#scene/history/records.ts';
-import { podVerdict, type PodVerdict } from '#scene/facts/verdicts.ts';
+import { selects } from '#scene/judge/diagnosis/impact.ts';
+import type { PodRecord } from '#scene/record/records.ts';
+import { podVerdict, type PodVerdict } from '#scene/model/facts/verdicts.ts';
 import { useSay } from '../../../i18n/say.ts';
-import { elementIdOfPod } from '../../../store/picture/scene-store.ts';
-import { useScene, useView } from '../../../store/use-page.ts';
+import { elementIdOfPod } from '../../../store/mirror/scene-store.ts';
+import { useScene, useView } from '../../../store/hooks/use-page.ts';
 import { colored } from '../../../design/colored.ts';
 import { Pictogram } from '../../../design/pictograms.tsx';
 import { Countdown, useWait } from '../motion/Countdown.tsx';

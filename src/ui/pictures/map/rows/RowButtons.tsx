@@ -1,22 +1,25 @@
 // The buttons in an open row's header. Those that don't fit are in its menu. A closed row has only
 // those that scale it. Loaded lazily.
+import * as v from 'valibot';
 import { Fragment, useState } from 'react';
 import { Ellipsis, Minus, Plus } from 'lucide-react';
-import { defineTexts } from '#actions/text.ts';
-import type { ObjectRecord } from '#scene/history/records.ts';
+import { defineTexts } from '#text/text.ts';
+import type { ObjectRecord } from '#scene/record/records.ts';
 import { Button } from '../../../design/Button.tsx';
 import { DialogFrame } from '../../../design/DialogFrame.tsx';
 import { MenuButton } from '../../../design/MenuButton.tsx';
 import { useSay } from '../../../i18n/say.ts';
 import { runFromMenu, runLine } from '../../../store/commands/actions.ts';
-import { showPanel } from '../../../store/frame/show-panel.ts';
-import { useApps, usePage, useRun, useScene } from '../../../store/use-page.ts';
+import { inPresent, presentTexts } from '../../../store/commands/present.ts';
+import { useApps, usePage, useRun, useScene } from '../../../store/hooks/use-page.ts';
 import { actionsFor } from '../../element-actions.ts';
 import { actionsOf, canScale, scaleLine, type RowAction } from './row-actions.ts';
 import { useHoldStill } from './use-hold-still.ts';
-import type { Row } from '../content/rows.ts';
+import { rowsOf, type Row } from '../content/rows.ts';
 import { measure } from '../layout/wrap.ts';
 import { uiLabels } from '../../../labels/ui.ts';
+import { useFormState } from '../../../store/hooks/use-stored.ts';
+import { focusTerminal } from '../../../store/commands/show-panel.ts';
 import css from './row-buttons.module.css';
 
 const texts = defineTexts('map.buttons', {
@@ -54,12 +57,28 @@ export default function RowButtons({ row, object, width, start }: RowButtonsProp
   const needs = actions.map(({ label }) => measure(say(label), true) + widths.padding);
   const shown = actions.filter((_, at) => needs.slice(0, at + 1).reduce((a, b) => a + b) <= room);
 
-  const take = (action: RowAction) => {
+  const run = (action: RowAction) => {
     if (action.fields.length > 0) return setAsked(action);
     if (action.name !== 'logs') return runFromMenu(page, action.line([]));
 
-    showPanel(page, 'terminal');
+    focusTerminal(page);
     page.errors.catch(runLine(page, action.line([])));
+  };
+
+  const take = (action: RowAction) => {
+    if (!page.run.state.past) return run(action);
+
+    inPresent(page, () => {
+      const { pods, objects } = page.scene.state;
+      const now = rowsOf(pods.values(), objects.values()).find(({ id }) => id === row.id);
+      if (now?.object === undefined) return presentTexts.gone({ name: object.name });
+
+      const details = page.apps.state.map?.rows[row.elementId]?.open;
+      const same =
+        details && actionsOf(now, now.object, details).find(({ name }) => name === action.name);
+
+      return same ? run(same) : presentTexts.outdated({ action: say(action.label) });
+    });
   };
 
   const items = () => {
@@ -156,6 +175,17 @@ function Scale({ object }: { readonly object: ObjectRecord }) {
     runFromMenu(page, scaleLine(object, replicas));
   };
 
+  const scaleBy = (change: number) => {
+    if (!page.run.state.past) return scaleTo(current + change);
+
+    inPresent(page, () => {
+      const wanted = page.scene.state.objects.get(object.id)?.wantedPods;
+      return wanted === undefined
+        ? presentTexts.gone({ name: object.name })
+        : scaleTo(wanted + change);
+    });
+  };
+
   return (
     <>
       <button
@@ -164,7 +194,7 @@ function Scale({ object }: { readonly object: ObjectRecord }) {
         title={say(texts.fewer())}
         aria-disabled={current === 0}
         data-row-action="fewer"
-        onClick={() => scaleTo(current - 1)}
+        onClick={() => scaleBy(-1)}
       >
         <Minus size={13} strokeWidth={2.5} aria-hidden="true" />
       </button>
@@ -174,7 +204,7 @@ function Scale({ object }: { readonly object: ObjectRecord }) {
         aria-label={say(texts.more())}
         title={say(texts.more())}
         data-row-action="more"
-        onClick={() => scaleTo(current + 1)}
+        onClick={() => scaleBy(1)}
       >
         <Plus size={13} strokeWidth={2.5} aria-hidden="true" />
       </button>
@@ -192,7 +222,8 @@ interface QuestionProps {
 function Question({ action: { label, fields, line }, name, close }: QuestionProps) {
   const page = usePage();
   const say = useSay();
-  const [typed, setTyped] = useState(fields.map(({ initial }) => initial));
+  const initials = fields.map(({ initial }) => initial);
+  const [typed = initials, setTyped] = useFormState(line(initials), v.array(v.string()));
   const values = typed.map((value) => value.trim());
   const invalid = fields.find(({ isValid }, at) => !isValid(values[at] ?? ''));
 
@@ -200,6 +231,7 @@ function Question({ action: { label, fields, line }, name, close }: QuestionProp
     event.preventDefault();
     if (invalid !== undefined) return;
     close();
+    setTyped(undefined);
     runFromMenu(page, line(values));
   };
 

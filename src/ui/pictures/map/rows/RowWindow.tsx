@@ -4,7 +4,7 @@ import { memo, useEffect, useRef, useState } from 'react';
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { prefersReducedMotion } from '../../../design/media.ts';
 import { useSay } from '../../../i18n/say.ts';
-import { useFocus, usePage } from '../../../store/use-page.ts';
+import { useFocus, usePage } from '../../../store/hooks/use-page.ts';
 import type { MapContent } from '../content/content.ts';
 import { Dots } from '../motion/Dots.tsx';
 import { bottom, clamp, styleOf } from '../layout/geometry.ts';
@@ -151,6 +151,7 @@ function Marker({ rows, edge, onClick }: MarkerProps) {
     <button
       type="button"
       className={css.marker}
+      data-repeats
       data-hidden-rows={edge}
       data-failing={hidden.some(isFailing)}
       data-waiting={notReady > 0}

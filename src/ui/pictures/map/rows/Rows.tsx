@@ -2,11 +2,11 @@
 // it is placed from the row's own top, so that the row moves as one when those above it change.
 import { lazy } from 'react';
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import { objectElementId } from '#scene/story/story.ts';
-import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { objectElementId } from '#scene/tell/story/story.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
 import { Part } from '../../../design/Part.tsx';
 import { useSay } from '../../../i18n/say.ts';
-import { useLight, usePage, useStory, useView } from '../../../store/use-page.ts';
+import { useLight, usePage, useStory, useView } from '../../../store/hooks/use-page.ts';
 import { colored } from '../../../design/colored.ts';
 import { colorOf, colorOfImages } from '../content/colors.ts';
 import { bottom, pathOf, right, styleOf, type Rect } from '../layout/geometry.ts';
@@ -21,7 +21,7 @@ import { headings, notes } from '../texts.ts';
 import { measure } from '../layout/wrap.ts';
 import { podHeight } from '../layout/cell-layout.ts';
 import css from './rows.module.css';
-import { useShownProblems } from '../../../store/picture/shown-problems.ts';
+import { useShownProblems } from '../../../store/hooks/shown-problems.ts';
 
 const RowButtons = lazy(() => import('./RowButtons.tsx'));
 const ClosedRowButtons = lazy(async () => ({

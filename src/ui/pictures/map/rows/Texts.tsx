@@ -1,7 +1,7 @@
 // The facts of a layer or an open row, in the lines into which the layout broke them.
 import { Container, Database, FileText, KeyRound, Shield } from 'lucide-react';
-import type { Segment } from '#scene/map/layer.ts';
-import { usePage } from '../../../store/use-page.ts';
+import type { Segment } from '#scene/draw/map/layer.ts';
+import { usePage } from '../../../store/hooks/use-page.ts';
 import { colorOfWorkload } from '../content/colors.ts';
 import type { Text } from '../layout/plan.ts';
 import { colored } from '../../../design/colored.ts';

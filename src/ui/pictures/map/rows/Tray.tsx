@@ -4,7 +4,7 @@ import { colored } from '../../../design/colored.ts';
 import { prefersReducedMotion } from '../../../design/media.ts';
 import { Pictogram } from '../../../design/pictograms.tsx';
 import { useSay } from '../../../i18n/say.ts';
-import { usePage } from '../../../store/use-page.ts';
+import { usePage } from '../../../store/hooks/use-page.ts';
 import { flightId } from '../../fly-pods.ts';
 import { colorOf } from '../content/colors.ts';
 import { bottom, clamp, styleOf, type Rect } from '../layout/geometry.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { PodRecord } from '#scene/history/records.ts';
-import type { OpenRow } from '#scene/map/open-row.ts';
+import type { PodRecord } from '#scene/record/records.ts';
+import type { OpenRow } from '#scene/draw/map/open-row.ts';
 import { actionsOf, canScale, scaleLine } from './row-actions.ts';
 import { createRow, type Row } from '../content/rows.ts';
 import { object, pod } from '../testing/literals.ts';

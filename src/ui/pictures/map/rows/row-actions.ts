@@ -1,8 +1,8 @@
 // What people most often do to a workload, as the kubectl lines behind an open row's buttons.
-import { defineTexts, type Sentence } from '#actions/text.ts';
-import { podVerdict } from '#scene/facts/verdicts.ts';
-import type { ObjectRecord } from '#scene/history/records.ts';
-import type { OpenRow } from '#scene/map/open-row.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { podVerdict } from '#scene/model/facts/verdicts.ts';
+import type { ObjectRecord } from '#scene/record/records.ts';
+import type { OpenRow } from '#scene/draw/map/open-row.ts';
 import { isFailing, type Row } from '../content/rows.ts';
 
 const texts = defineTexts('map.action', {

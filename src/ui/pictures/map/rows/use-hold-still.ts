@@ -1,6 +1,6 @@
 // Keeps the map from moving a row's buttons away from the pointer, between one click and the next.
 import { useEffect, useState } from 'react';
-import { usePage } from '../../../store/use-page.ts';
+import { usePage } from '../../../store/hooks/use-page.ts';
 
 /** A finger doesn't hover, so it counts as gone after this long without a tap. */
 const betweenTapsMs = 1500;

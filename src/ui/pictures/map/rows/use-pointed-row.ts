@@ -1,8 +1,8 @@
 // A closed row of the user's shows the buttons that scale it, while it has the mouse or the keyboard.
 import { useState } from 'react';
-import { rankScene } from '../../../store/picture/scene-store.ts';
-import { isSystem } from '../../../store/picture/system-pods.ts';
-import { useLesson, usePage, useScene } from '../../../store/use-page.ts';
+import { rankScene } from '../../../store/mirror/scene-store.ts';
+import { isSystem } from '../../../store/mirror/system-pods.ts';
+import { useLesson, usePage, useScene } from '../../../store/hooks/use-page.ts';
 import type { Row } from '../content/rows.ts';
 
 /** `object` is the row's workload while its buttons should show. `handlers` are for the whole row. */

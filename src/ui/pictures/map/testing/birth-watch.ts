@@ -1,10 +1,10 @@
 // Watches a playback frame by frame, as a visitor would, and judges the birth of each pod that the
 // scheduler placed for its input. It reads the recorded writes, and nothing that stages a birth.
-import { effectsOf, versionsOf, type Effect } from '#scene/story/effects/effect.ts';
-import { hopsOf } from '#scene/story/hops.ts';
+import { effectsOf, versionsOf, type Effect } from '#scene/judge/effects/effect.ts';
+import { hopsOf } from '#scene/tell/story/hops.ts';
 import type { Motion } from '#session/protocol.ts';
 import type { LiveRun } from '#session/run/live-run.ts';
-import { isSystem } from '../../../store/picture/system-pods.ts';
+import { isSystem } from '../../../store/mirror/system-pods.ts';
 import { withHeld } from '../content/tray.ts';
 
 /** The program that was lit when the pod appeared and when it got its node, and whether its kubelet was lit after that. */

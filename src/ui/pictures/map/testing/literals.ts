@@ -1,7 +1,7 @@
 // Records for the map's tests, written out instead of simulated.
-import { formatText } from '#actions/formats.ts';
-import type { MachineRecord, ObjectRecord, PodRecord } from '#scene/history/records.ts';
-import { noFocus } from '#scene/map/focus.ts';
+import { formatText } from '#text/formats.ts';
+import type { MachineRecord, ObjectRecord, PodRecord } from '#scene/record/records.ts';
+import { noFocus } from '#scene/draw/map/focus.ts';
 import type { MapContent } from '../content/content.ts';
 import type { Row } from '../content/rows.ts';
 

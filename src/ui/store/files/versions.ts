@@ -1,0 +1,47 @@
+// Tracks which versions of a file the editor's text is based on. Saving may replace those, but a
+// version from anywhere else has to be kept beside the editor's.
+import type { Command } from '#actions/command.ts';
+import { home } from '#actions/home.ts';
+import type { RecordedInput } from '#actions/run.ts';
+
+export class BaseVersions {
+  private readonly byPath = new Map<string, Set<string>>();
+
+  /** The user starts to edit `text`. If it came from elsewhere, the earlier versions no longer count. */
+  beginEdit(path: string, text: string): void {
+    if (!this.has(path, text)) this.byPath.set(path, new Set([text]));
+  }
+
+  add(path: string, text: string): void {
+    this.byPath.set(path, (this.byPath.get(path) ?? new Set<string>()).add(text));
+  }
+
+  has(path: string, text: string): boolean {
+    return this.byPath.get(path)?.has(text) === true;
+  }
+
+  /** False if the file hasn't been edited since its cluster was opened. */
+  knows(path: string): boolean {
+    return this.byPath.has(path);
+  }
+
+  clear(): void {
+    this.byPath.clear();
+  }
+}
+
+/** The files that a command brings along, as pairs of path and text. */
+export function filesIn(command: Command): readonly (readonly [string, string])[] {
+  const files = command.do === 'save' ? command.files : [];
+  const attached = command.do === 'run' && command.file !== undefined ? [command.file] : [];
+  return [...files, ...attached].map(({ name, text }) => [`${home}/${name}`, text]);
+}
+
+/** The commands of `inputs` from the first one that `others` lacks. */
+export function commandsBeyond(
+  inputs: readonly RecordedInput[],
+  others: readonly RecordedInput[],
+): readonly Command[] {
+  const first = inputs.findIndex(({ atMs }, at) => others[at]?.atMs !== atMs);
+  return first < 0 ? [] : inputs.slice(first).map(({ command }) => command);
+}
