@@ -19,11 +19,11 @@ const sample = 'test/cluster/boot.test.ts';
 /** These need no cluster, but are too slow for `npm test`. */
 const slowFiles = [
   'src/api/apiextensions/mutated.test.ts',
-  'src/api/yaml/yaml.test.ts',
+  'src/lang/yaml/yaml.test.ts',
   'src/programs/control-plane/etcd/etcd-faults.test.ts',
   'src/programs/control-plane/kube-apiserver/custom-resources.test.ts',
   'src/programs/tools/shell/shell.test.ts',
-  'src/ui/store/saved/cluster-saver.test.ts',
+  'src/ui/store/saver/cluster-saver.test.ts',
 ];
 const others = findTests().filter((file) => ![sample, ...slowFiles].includes(file));
 const needs = others.map(needsOf);

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { Agent, request } from 'node:https';
-import { parseYaml } from '#api/yaml/parse-yaml.ts';
+import { parseYaml } from '#lang/yaml/parse-yaml.ts';
 import type { KubeconfigDocument } from '#client/kubeconfig.ts';
 import { serveCluster } from '#server/serve-cluster.ts';
 import { configMap, configMapPath, pod, podCount, podPath, watcherCount } from './pods.ts';

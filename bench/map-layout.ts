@@ -1,6 +1,6 @@
 // Measures the map's layout alone, for 100 workloads with 1,000 pods on ten workers.
 import { createTopology } from '#cluster/presets.ts';
-import type { MachineRecord } from '#scene/history/records.ts';
+import type { MachineRecord } from '#scene/record/records.ts';
 import { chooseFit } from '#ui/pictures/map/layout/fit.ts';
 import { layoutMap } from '#ui/pictures/map/layout/layout.ts';
 import { rowsOf } from '#ui/pictures/map/content/rows.ts';

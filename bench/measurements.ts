@@ -14,6 +14,7 @@ import { measureCloseUps } from './close-ups.ts';
 import { measurePage } from './page.ts';
 import { measureRaft } from './raft.ts';
 import { measureLearn } from './learn.ts';
+import { measureUpload } from './upload.ts';
 import { measureYamlHelp } from './yaml-help.ts';
 import { measureRecovery } from './recovery.ts';
 import {
@@ -225,6 +226,12 @@ export const measurements: readonly Measurement[] = [
     what: 'The CPU time to find the repair for one slip in a Deployment of 200 lines: the first search, the median and the worst. The aim is 100 ms',
     figures: ['yamlHelpFirstMs', 'yamlHelpMedianMs', 'yamlHelpWorstMs'],
     measure: measureYamlHelp,
+  },
+  {
+    name: 'upload',
+    what: 'From choosing a folder of 1,000 manifests until Apply all is there',
+    figures: ['uploadMs'],
+    measure: measureUpload,
   },
   {
     name: 'step-pictures',

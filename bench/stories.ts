@@ -1,6 +1,6 @@
 // Measures how quickly a story responds, and the cost of recording effects while no story is open.
 import { ingress } from '#api/add-ons/ingress.ts';
-import { sitesOf } from '#scene/view/sites.ts';
+import { sitesOf } from '#scene/model/sites.ts';
 import type { Page } from '@playwright/test';
 import { LiveRun } from '#session/run/live-run.ts';
 import { openCluster } from '#session/run/open-cluster.ts';

@@ -95,6 +95,12 @@ test('a real cluster is followed, changed only on request, and copied', async ({
     expect(await status(new URL('/api/v1/pods', writable).href)).toBe(404);
   });
 
+  await test.step('the process list does not show the secret path', () => {
+    const commands = execFileSync('ps', ['-eww', '-o', 'args'], { encoding: 'utf8' });
+    expect(commands).toMatch(/ proxy .*--unix-socket=/);
+    expect(commands).not.toContain(new URL(writable).pathname.slice(1, -1));
+  });
+
   await test.step('links and messages do nothing, and a change waits after its dry run', async () => {
     const writes: string[] = [];
     page.on('request', (sent) => sent.method() !== 'GET' && writes.push(sent.url()));

@@ -58,6 +58,66 @@ test("once saved, a teacher's link opens offline, and a handed-in file is listed
   await expect(page.getByText(terrarium.t('panels:class.damaged', { links: 1 }))).toBeVisible();
 });
 
+test('below a blog that has its own service worker, only our own copy counts', async ({
+  terrarium,
+}) => {
+  const { page } = terrarium;
+  const serve = sirv('dist');
+  const asked: string[] = [];
+  const server = createServer((request, response) => {
+    const { url = '' } = request;
+    asked.push(url);
+    if (url.startsWith('/terrarium/'))
+      return serve(Object.assign(request, { url: url.slice('/terrarium'.length) }), response);
+
+    const isWorker = url === '/sw.js';
+    response.setHeader('content-type', isWorker ? 'text/javascript' : 'text/html');
+    response.end(isWorker ? '' : "<script>navigator.serviceWorker.register('/sw.js')</script>");
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+
+  const blog = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  const expectUnsaved = async (controller: string) => {
+    await page.goto(`${blog}terrarium/?preset=single`);
+    await expect(page.locator('[data-run="live"]')).toBeAttached();
+    expect(await page.evaluate(() => navigator.serviceWorker.controller?.scriptURL)).toBe(
+      blog + controller,
+    );
+    await openDialog(terrarium);
+    await expect(page.locator('[data-offline="false"] button')).toBeVisible();
+  };
+
+  try {
+    await page.goto(blog);
+    await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+    await expectUnsaved('sw.js');
+    expect(asked).not.toContain('/terrarium/sw.js');
+
+    await page.keyboard.press('Escape');
+    await saveForOffline(terrarium);
+    expect(
+      await page.evaluate(
+        async () => (await caches.match('index.html', { ignoreSearch: true }))?.ok,
+      ),
+    ).toBe(true);
+
+    // A blog's service worker often deletes the caches that it doesn't know.
+    await page.evaluate(async () =>
+      Promise.all((await caches.keys()).map((name) => caches.delete(name))),
+    );
+    await expectUnsaved('terrarium/sw.js');
+    await page.keyboard.press('Escape');
+    await saveForOffline(terrarium);
+    expect(
+      await page.evaluate(
+        async () => (await caches.match('index.html', { ignoreSearch: true }))?.ok,
+      ),
+    ).toBe(true);
+  } finally {
+    server.close().closeAllConnections();
+  }
+});
+
 test('a download that is cut short shows its progress, and resumes by itself @long', async ({
   terrarium,
 }) => {

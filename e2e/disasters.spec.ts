@@ -1,12 +1,12 @@
 // Tests faults as a user sees them: each built-in disaster from start to finish, and a fault chosen
 // in the picture.
-import { disasters } from '#scene/story/disasters.ts';
+import { disasters } from '#scene/tell/story/disasters.ts';
 import { expect, test } from './helpers/page.ts';
 
 // first-minute.spec.ts and screens.spec.ts cover the animations.
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-// scene/story/disasters.test.ts tells each of them in Node, and screens.spec.ts shows two.
+// scene/tell/story/disasters.test.ts tells each of them in Node, and screens.spec.ts shows two.
 test('every ready disaster is told to its end @long', async ({ terrarium }) => {
   for (const { id } of disasters)
     await test.step(id, async () => {

@@ -4,6 +4,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect as baseExpect, test } from '@playwright/test';
+import { deepOutput, deepScript } from '#test/testing/deep-input.ts';
 import { labelIn } from './helpers/page.ts';
 import { hashInBrowser, hashInNode, historyOf } from './helpers/history-hash.ts';
 
@@ -162,6 +163,19 @@ test('the terminal answers', async ({ baseURL }) => {
   await call('/url', { url: `${baseURL}/?embed=v1&controls=terminal` });
   await call(`${await find('#terminal-line')}/value`, { text: 'kubectl get nodes\uE007' });
   await eventually('document.querySelector("[data-terminal]").innerText').toMatch(/w3-k8s +Ready/);
+});
+
+test("deep input gets an error before the worker's stack is full", async ({ baseURL }) => {
+  const script = Buffer.from(deepScript).toString('base64');
+  await call('/url', { url: `${baseURL}/?embed=v1&controls=terminal` });
+
+  const line = await find('#terminal-line');
+  const text = `echo ${script} | base64 -d >deep.sh; bash deep.sh >result; cat result`;
+  await evaluate(
+    `(document.querySelector('#terminal-line').focus(), document.execCommand('insertText', false, ${JSON.stringify(text)}))`,
+  );
+  await call(`${line}/value`, { text: '\uE007' });
+  await textOf('[data-terminal]').toContain(deepOutput.trim());
 });
 
 test('saved work survives a visit to another site, Back and Forward', async ({ baseURL }) => {

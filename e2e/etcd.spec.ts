@@ -1,6 +1,6 @@
 // Tests the control plane's failure modes manually: leaders, quorum, partitions, messages, keys,
 // certificates, and restoring from a snapshot.
-import { formatText } from '#actions/formats.ts';
+import { formatText } from '#text/formats.ts';
 import { labels } from '#actions/kinds/skew.ts';
 import { expect, test, type Terrarium } from './helpers/page.ts';
 

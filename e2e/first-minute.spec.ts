@@ -107,7 +107,7 @@ test('back, reload in the middle, and out @long', async ({ terrarium }) => {
   await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(3, { timeout: 60_000 });
 });
 
-test('the past is seen on the line of time, acting there discards what came later; undo brings it back', async ({
+test('Continue from here leaves what came later, and Undo brings it back', async ({
   terrarium,
 }) => {
   const { page } = terrarium;
@@ -124,12 +124,14 @@ test('the past is seen on the line of time, acting there discards what came late
   await scrub.press('Home');
   await expect(page.locator('[data-past="true"]').first()).toBeVisible();
   await expect(terrarium.pods('ready', 'default/early-')).toHaveCount(0);
+  await page.locator('[data-continue-here]').click();
+  await expect(page.locator('[data-past="true"]')).toHaveCount(0);
   await terrarium.actAndGoOn('machine:w3-k8s', 'menu.powerOff');
   await expect(terrarium.machine('w3-k8s')).toHaveAttribute('data-state', 'off');
-  await expect(page.locator('[data-past="true"]')).toHaveCount(0);
   await expect(terrarium.pods('ready', 'default/early-')).toHaveCount(0);
   await page.locator('[data-undo]').click();
   await expect(terrarium.machine('w3-k8s')).not.toHaveAttribute('data-state', 'off');
+  await page.locator('[data-undo]').click();
   await expect(terrarium.pods('ready', 'default/early-')).toHaveCount(2);
 });
 

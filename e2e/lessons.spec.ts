@@ -10,6 +10,7 @@ import { filesOf, folders, readOrder } from '#lesson/testing/folders.ts';
 import { readCommit, sampleLessons } from '../scripts/testing/lesson-sample.ts';
 import { findOutOfView } from './helpers/in-view.ts';
 import { expect as soon, paintFlat, Terrarium, test } from './helpers/page.ts';
+import { endGesture, tapOnce } from './helpers/tap.ts';
 
 // A trace takes a screenshot at every click, which costs more than the lesson does.
 test.use({ trace: 'off', contextOptions: { reducedMotion: 'reduce' } });
@@ -70,7 +71,7 @@ async function findTarget(pressed: readonly string[]): Promise<Target | 'finishe
 async function tapInCard(option: Locator): Promise<void> {
   const card = option.page().locator('[data-lesson-phase]');
   const before = await card.boundingBox();
-  await option.tap();
+  await tapOnce(option);
 
   const after = await card.boundingBox();
   if (after?.y !== before?.y) await option.dispatchEvent('click');
@@ -92,7 +93,7 @@ async function playToEnd(
     // Options move with the text, and a locator follows them.
     const option = page.locator('[data-lesson-phase] button[data-option]').first();
     if (target.key.endsWith('[data-option]')) await (phone ? tapInCard(option) : option.click());
-    else if (phone) await page.touchscreen.tap(target.x, target.y);
+    else if (phone) await endGesture(page).then(() => page.touchscreen.tap(target.x, target.y));
     else await page.mouse.click(target.x, target.y);
   }
 }
@@ -400,7 +401,7 @@ test.describe('by hand', () => {
     await terrarium.press('lesson:course.carry');
     await expect(
       page.getByRole('textbox', { name: terrarium.t('lesson:course.carry') }),
-    ).toHaveValue(/#progress=one-computer,dns,declare:less$/);
+    ).toHaveValue(/#progress=2\.[\w-]+$/);
     await page.locator('[data-chapter="from-zero"]').click();
     await page.locator('[data-lesson="declare"]').click();
     await expect(

@@ -34,7 +34,7 @@ test('Apply plays its effects in order, and the next offer is a Service @everywh
   const inTray = await record(page, '[data-tray] [data-pod]', 'data-pod');
   const titles = await record(page, '[data-caption] p[title]', 'title');
   const tokens = await record(page, '[data-token]', 'data-token');
-  // A double click's second Apply changes nothing, and takes nobody's place.
+  // A double click applies once, and selects nothing.
   await page.locator('[data-choice="apply"]').dblclick();
   await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(3);
   await expect(page.locator('[data-inspector]')).toBeHidden();

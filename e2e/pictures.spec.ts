@@ -187,6 +187,7 @@ async function saveAndReopen(
   await expect(subtitle).toHaveAttribute('data-at', '2', { timeout: 60_000 });
   await terrarium.share();
   await page.getByRole('tab', { name: terrarium.t('panels:share.picture') }).click();
+  await page.locator('[data-include-run]').check();
 
   const save = async (format: string) => {
     const [download] = await Promise.all([

@@ -51,6 +51,8 @@ async function copyFromShare(terrarium: Terrarium) {
   expect(snippet).not.toContain('hunter2');
   await expect(warning).not.toContainText('Secret');
   await terrarium.postAs('animated');
+  await expect(warning).not.toContainText('Secret');
+  await page.locator('[data-include-run]').check();
   await expect(warning).toContainText('Secret unseen');
 
   await terrarium.postAs('html');

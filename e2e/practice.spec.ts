@@ -164,7 +164,9 @@ test(
     await expect(page.locator(`[data-due] [data-lesson="${id}"]`)).toHaveCount(0);
 
     await page.locator('[data-shelf="tasks"]').click();
-    await page.locator('[data-chapter]:has([data-done="true"])').click();
+    await page
+      .locator('[data-chapter]:not([data-chapter="assigned"]):has([data-done="true"])')
+      .click();
     await expect(page.locator(`[data-lesson="${id}"]`)).toHaveAttribute('data-alone', 'true');
     expect(terrarium.errors).toEqual([]);
   },

@@ -1,5 +1,5 @@
 // Tests that everyday use loses no work, and that one bad run doesn't lock the user out.
-// src/ui/store/saved/cluster-saver.test.ts does the same in random order.
+// src/ui/store/saver/cluster-saver.test.ts does the same in random order.
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
@@ -401,8 +401,14 @@ test('a pinned release runs from its folder, opens no saved cluster and register
       route.continue({ url: route.request().url().replace('/v1.2.3', '') }),
     );
   await page.addInitScript(() => {
-    // A page that has a controller registers immediately.
-    Object.defineProperty(navigator.serviceWorker, 'controller', { value: new EventTarget() });
+    // A page that has its own controller and a saved copy registers immediately.
+    const urlOf = (path: string) => new URL(path, location.href).href;
+    const controller = Object.assign(new EventTarget(), { scriptURL: urlOf('./sw.js') });
+    Object.defineProperty(navigator.serviceWorker, 'controller', { value: controller });
+    Object.assign(caches, {
+      keys: async () => [urlOf('./')],
+      open: async () => ({ keys: async () => ['index.html'] }),
+    });
     navigator.serviceWorker.register = () =>
       new Promise(() => document.documentElement.setAttribute('data-registered', ''));
   });

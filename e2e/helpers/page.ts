@@ -2,10 +2,11 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import '#test/testing/load-catalogs.ts';
-import { catalogOf } from '#actions/catalogs.ts';
-import { chooseForm } from '#actions/render-text.ts';
+import { catalogOf } from '#text/catalogs.ts';
+import { chooseForm } from '#text/render-text.ts';
 import { findLabel } from '#ui/panels/lesson/prose/quoted-labels.ts';
-import type { Tab } from '#ui/store/frame/tabs.ts';
+import type { Tab } from '#ui/store/workspace/tabs.ts';
+import { tapOnce } from './tap.ts';
 
 /** A label of the page. A parameter that isn't given is left out, so the result may be a part of it. */
 export function labelIn(
@@ -163,9 +164,11 @@ export class Terrarium {
   }
   /** In Share, replaces the figure's script. */
   async writeScript(markup: string): Promise<void> {
-    await this.page.locator('[data-edit-script]').click();
-
+    const toggle = this.page.locator('[data-edit-script]');
     const field = this.page.locator('[data-figure-script]');
+    await toggle.waitFor();
+    if (!(await field.isVisible())) await toggle.click();
+
     await expect(field).toHaveValue(/terrarium-scene/, { timeout: 60_000 });
     await field.fill(markup);
     await field.blur();
@@ -193,13 +196,13 @@ export class Terrarium {
 
     const target = this.element(elementId);
     if (this.phone) {
-      await target.tap();
+      await tapOnce(target);
 
       const inspector = this.page.locator('[data-inspector]');
       await inspector.waitFor();
 
       const button = inspector.getByRole('button', { name: this.t(item), exact: true });
-      if (await button.isVisible()) return button.tap();
+      if (await button.isVisible()) return tapOnce(button);
       await this.page.locator('[data-act]').click();
     } else await target.click({ button: 'right' });
     await this.page.getByRole('menuitem', { name: this.t(item), exact: true }).click();
@@ -331,7 +334,7 @@ export class Terrarium {
     await expect(this.next).toBeEnabled({ timeout: 60_000 });
 
     const before = (await subtitle.getAttribute('data-at')) ?? '';
-    await (this.phone ? this.next.tap() : this.next.click());
+    await (this.phone ? tapOnce(this.next) : this.next.click());
     await expect(subtitle).not.toHaveAttribute('data-at', before, { timeout: 60_000 });
   }
   /**

@@ -1,6 +1,7 @@
 // A visitor who has only real keys, taps or clicks, and the checks of what they can see.
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '../helpers/page.ts';
+import { tapOnce } from '../helpers/tap.ts';
 
 export type Input = 'mouse' | 'keyboard' | 'touch';
 
@@ -83,7 +84,8 @@ export class Visitor {
   /** Puts the cursor into a field. */
   async enters(selector: string): Promise<void> {
     if (this.input === 'keyboard') await this.tabsTo(selector);
-    else await this.find(selector)[this.input === 'touch' ? 'tap' : 'click']();
+    else if (this.input === 'touch') await tapOnce(this.find(selector));
+    else await this.find(selector).click();
   }
 
   async presses(selector: string): Promise<void> {

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { gatewayApi } from '#api/add-ons/gateway.ts';
 import { manifestsToAdd } from '#api/add-ons/to-add.ts';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
-import { say } from '#scene/story/testing/words.ts';
-import { entriesOf } from '#scene/timeline/testing/check-timeline.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
+import { say } from '#scene/tell/story/testing/words.ts';
+import { entriesOf } from '#scene/draw/timeline/testing/check-timeline.ts';
 import { newRun } from '#session/run/opening.ts';
 
 const site =

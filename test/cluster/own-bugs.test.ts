@@ -1,7 +1,7 @@
 // Tests that a JavaScript error in a simulated program is reported as a bug in Terrarium.
 import { expect, it, vi } from 'vitest';
 import { takeBugs } from '#kernel/bugs.ts';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
 
 it('names the program and its error in Problems, and keeps the cluster running', () => {
   const bench = new Workbench();

@@ -4,7 +4,7 @@ import { milliValue, wholeValue } from '#api/meta/quantity.ts';
 import { Picture } from '#chaos/checkers/picture.ts';
 import { createRandom } from '#kernel/random.ts';
 import type { TraceEvent } from '#kernel/world.ts';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
 import { createCluster } from '#cluster/create-cluster.ts';
 import { sh } from '../testing/commands.ts';
 

@@ -1,7 +1,7 @@
 // Tests small slips in manifests and scripts. The messages are those of kubectl v1.36 against a real
 // API server, unless a test names its source.
 import { beforeAll, expect, it } from 'vitest';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
 
 let bench: Workbench;
 beforeAll(() => {

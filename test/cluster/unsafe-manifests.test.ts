@@ -1,7 +1,7 @@
 // Tests the delays that make a manifest unsafe: routes lag behind endpoints, and the kubelet is slow
 // to back off from a liveness probe.
 import { expect, it } from 'vitest';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
 import { newRun } from '#session/run/opening.ts';
 
 const preStop = `kubectl patch deployment web -p '{"spec": {"template": {"spec": {"containers": [

@@ -1,9 +1,9 @@
 // Tests how many of the visitors' requests fail, and what the page says about the others.
 import { expect, it } from 'vitest';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
-import { parseAction } from '#scene/story/testing/play.ts';
-import { say } from '#scene/story/testing/words.ts';
-import { entriesOf } from '#scene/timeline/testing/check-timeline.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
+import { parseAction } from '#scene/tell/story/testing/play.ts';
+import { say } from '#scene/tell/story/testing/words.ts';
+import { entriesOf } from '#scene/draw/timeline/testing/check-timeline.ts';
 import { visitorsOutcome } from '#ui/pictures/map/content/visitors-outcome.ts';
 
 const stopDns = 'kubectl scale deployment coredns -n kube-system --replicas=0';

@@ -1,6 +1,6 @@
 // Our versions of the conformance tests for resizing running pods (sig-node).
 import { beforeAll, describe, expect, it } from 'vitest';
-import { canonicalText } from '#api/meta/hash.ts';
+import { canonicalText } from '#lib/hash.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
 import { ConformanceBench, type Json, podOf, shell } from '../testing/conformance-bench.ts';
 

@@ -1,6 +1,6 @@
 // Our versions of the conformance tests for Deployments and ReplicaSets (sig-apps).
 import { beforeAll, describe, expect, it } from 'vitest';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import {
   agnhost,
   ConformanceBench,

@@ -2,9 +2,9 @@
 // `ADVICE_SEEDS=30` draws more apps.
 import { expect, it } from 'vitest';
 import { createRandom } from '#kernel/random.ts';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
-import { sumOf } from '#scene/history/request-counts.ts';
-import type { Advice } from '#scene/settings/advice.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
+import { sumOf } from '#scene/record/request-counts.ts';
+import type { Advice } from '#scene/judge/settings/advice.ts';
 import { Outcomes } from '#session/playback/outcomes.ts';
 import { newRun } from '#session/run/opening.ts';
 import { seedsFrom } from '#test/testing/seeds.ts';

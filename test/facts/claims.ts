@@ -1,6 +1,6 @@
 // What each sentence about the cluster's state claims, as a question to the oracle. Sentences are
 // known by their keys and parameters, so rewording one changes nothing here.
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import { isActive, isReady } from '#api/core/pod-state.ts';
 import type { Oracle } from './oracle.ts';
 

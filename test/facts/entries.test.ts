@@ -1,12 +1,12 @@
 // Tests what an entry says about the requests that failed, the workloads that were down, and lost data.
 import { expect, it } from 'vitest';
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import { redundantIngress } from '#api/add-ons/ingress.ts';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
-import { summarizeStops } from '#scene/diagnosis/place-words.ts';
-import { parseAction } from '#scene/story/testing/play.ts';
-import { say } from '#scene/story/testing/words.ts';
-import { busiestWorker } from '#scene/story/workers.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
+import { summarizeStops } from '#scene/judge/diagnosis/place-words.ts';
+import { parseAction } from '#scene/tell/story/testing/play.ts';
+import { say } from '#scene/tell/story/testing/words.ts';
+import { busiestWorker } from '#scene/tell/story/workers.ts';
 import { Activity } from '#session/playback/activity.ts';
 import { newRun, shopRun } from '#session/run/opening.ts';
 import { readScreen } from './screen.ts';

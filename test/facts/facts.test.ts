@@ -1,9 +1,9 @@
 // Tests that no part of the screen says anything false, or contradicts another, while faults overlap.
-// `FACTS_SEEDS=200 FIRST_SEED=1000` draws more sequences. See src/scene/facts/README.md.
+// `FACTS_SEEDS=200 FIRST_SEED=1000` draws more sequences. See src/scene/model/facts/README.md.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Sentence } from '#actions/text.ts';
-import { say } from '#scene/story/testing/words.ts';
+import type { Sentence } from '#text/text.ts';
+import { say } from '#scene/tell/story/testing/words.ts';
 import { seedsFrom } from '#test/testing/seeds.ts';
 import { claims } from './claims.ts';
 import { judge } from './judge.ts';
@@ -22,7 +22,7 @@ it('has no claim whose text was renamed, and would go unchecked', () => {
 const english = (sentence: Sentence | undefined) => sentence && say('en', sentence);
 const shop = 'kubectl -n shop';
 /** A script's files are relative to the stories' `testdata`. */
-const apply = (file: string) => `kubectl apply -f - < ../../../../test/facts/${file}`;
+const apply = (file: string) => `kubectl apply -f - < ../../../../../test/facts/${file}`;
 
 /** Each step is an action, and the seconds that follow it. Returns the last screen. */
 function after(...steps: readonly (readonly [string, number])[]) {

@@ -1,8 +1,8 @@
 // Plays a sequence, and compares the screen with the oracle at several moments after each input.
 import type { Command } from '#actions/command.ts';
 import { isReady } from '#api/core/pod-state.ts';
-import { parseAction } from '#scene/story/testing/play.ts';
-import { say } from '#scene/story/testing/words.ts';
+import { parseAction } from '#scene/tell/story/testing/play.ts';
+import { say } from '#scene/tell/story/testing/words.ts';
 import { Activity } from '#session/playback/activity.ts';
 import { validateCommand } from '#session/run/commands.ts';
 import { LiveRun } from '#session/run/live-run.ts';

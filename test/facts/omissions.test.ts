@@ -1,7 +1,7 @@
 // Tests that the health line names the one input without which the requests wouldn't fail.
 // `OMISSION_SEEDS=150 FIRST_SEED=5000` draws more sequences, of which about a third qualify.
 import { expect, it } from 'vitest';
-import { say } from '#scene/story/testing/words.ts';
+import { say } from '#scene/tell/story/testing/words.ts';
 import { seedsFrom } from '#test/testing/seeds.ts';
 import { findOnlyCause, namesCause } from './omissions.ts';
 import { drawSequence } from './sequences.ts';

@@ -1,7 +1,7 @@
 // Finds out by experiment why requests fail: a sequence is replayed without each of its inputs, and if
 // exactly one omission removes the failures, that input is the cause.
-import type { Sentence } from '#actions/text.ts';
-import { parseAction } from '#scene/story/testing/play.ts';
+import type { Sentence } from '#text/text.ts';
+import { parseAction } from '#scene/tell/story/testing/play.ts';
 import { answer } from '#session/queries/queries.ts';
 import { validateCommand } from '#session/run/commands.ts';
 import { LiveRun } from '#session/run/live-run.ts';

@@ -1,8 +1,8 @@
 // Tests that what a workload's row predicts after a lost worker comes true. `PREDICTION_SEEDS=40` draws more apps.
 import { expect, it } from 'vitest';
 import { createRandom } from '#kernel/random.ts';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
-import { parseAction } from '#scene/story/testing/play.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
+import { parseAction } from '#scene/tell/story/testing/play.ts';
 import { Outcomes } from '#session/playback/outcomes.ts';
 import { newRun } from '#session/run/opening.ts';
 import { seedsFrom } from '#test/testing/seeds.ts';

@@ -1,13 +1,13 @@
 // Asks every surface what it would show at the end of a run.
-import type { Sentence } from '#actions/text.ts';
-import { factsOf } from '#scene/facts/facts.ts';
-import { podVerdict } from '#scene/facts/verdicts.ts';
+import type { Sentence } from '#text/text.ts';
+import { factsOf } from '#scene/model/facts/facts.ts';
+import { podVerdict } from '#scene/model/facts/verdicts.ts';
 import type { Activity } from '#session/playback/activity.ts';
 import { Outcomes } from '#session/playback/outcomes.ts';
 import { answer } from '#session/queries/queries.ts';
 import type { LiveRun } from '#session/run/live-run.ts';
 import { describeResult } from '#scripted/captions.ts';
-import { noFocus } from '#scene/map/focus.ts';
+import { noFocus } from '#scene/draw/map/focus.ts';
 
 export type Screen = ReturnType<typeof readScreen>;
 

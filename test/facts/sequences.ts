@@ -5,7 +5,7 @@ import type { Random } from '#kernel/host.ts';
 import { createRandom } from '#kernel/random.ts';
 
 export interface Input {
-  /** In the format of a story's script (`scene/story/testing/play.ts`). */
+  /** In the format of a story's script (`scene/tell/story/testing/play.ts`). */
   readonly action: string;
   /** Until the next input. */
   readonly seconds: number;

@@ -1,6 +1,6 @@
 // Tests microservice shops whose unknown images are replaced by stand-ins.
 import { expect, it } from 'vitest';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
 import { expectTidyLayout } from '#ui/pictures/apps/testing/tidy-layout.ts';
 import { ownManifest, publishedManifest } from '../testing/applications.ts';
 import { sh, run, words } from '../testing/commands.ts';

@@ -1,6 +1,6 @@
 // Sends requests with arbitrary headers and bodies to a cluster's API server, one at a time. `ask`
 // returns the response, even if it's an error.
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import { isApiError } from '#client/api-error.ts';
 import type { ApiStream } from '#client/contract.ts';
 import { loadKubeconfig } from '#client/kubeconfig.ts';

@@ -1,7 +1,7 @@
 // A cluster for our versions of the official conformance tests. Objects are created and inspected
 // with kubectl on the laptop, as a user would.
 import { expect } from 'vitest';
-import { definedFields } from '#api/meta/defined-fields.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { World } from '#kernel/world.ts';
 import type { PresetName } from '#actions/run.ts';
 import { createCluster } from '#cluster/create-cluster.ts';

@@ -1,0 +1,64 @@
+// A list is complete, or says that it isn't and offers the rest.
+import { expect, test } from './helpers/page.ts';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+test("etcd lists every folder and key, and Details links to an object's key", async ({
+  terrarium,
+  page,
+}) => {
+  const keys = page.locator('[data-etcd-panel] [data-etcd-keys]');
+  await terrarium.open();
+  await terrarium.up();
+  await terrarium.speed(10);
+  await terrarium.type('for n in a b c; do kubectl create deployment $n --image=nginx; done');
+  await expect(terrarium.pods('ready', 'default/')).toHaveCount(3);
+  await terrarium.type(
+    'for n in $(seq 210); do echo "---"; echo "{apiVersion: v1, kind: ConfigMap, metadata: {name: c$n}}"; done | kubectl create -f - | tail -1',
+  );
+  await expect(terrarium.terminal).toContainText('configmap/c210 created');
+
+  await terrarium.panel('etcd');
+  await page.getByRole('tab', { name: terrarium.t('etcd:page.keys') }).click();
+  for (const folder of ['pods', 'services'])
+    await expect(
+      keys.getByRole('button', { name: new RegExp(`^/registry/${folder}/ \\d`) }),
+    ).toBeVisible();
+  await keys.locator('[data-show-more]').click();
+  await expect(keys.locator('[data-own-keys] li')).toHaveCount(24);
+
+  await keys.getByRole('button', { name: /^\/registry\/configmaps\/ / }).click();
+  await keys.getByRole('button', { name: '/registry/configmaps/default/ 211' }).click();
+  await keys.locator('[data-show-more]').click();
+  await expect(keys.getByRole('button', { name: '/registry/configmaps/default/' })).toHaveCount(
+    211,
+  );
+  await expect(keys.locator('[data-show-more]')).toHaveCount(0);
+
+  const details = page.locator('[data-inspector]');
+  await terrarium.pods('ready', 'default/a-').click();
+  await details.getByRole('tab', { name: 'YAML' }).click();
+  await details.locator('[data-etcd-key]', { hasText: '/registry/pods/default/a-' }).click();
+  await expect(details.getByRole('list', { name: terrarium.t('etcd:keys.history') })).toBeVisible();
+});
+
+test("a pod's log and the search offer what they leave out @long", async ({ terrarium, page }) => {
+  const details = page.locator('[data-inspector]');
+  await terrarium.open();
+  await terrarium.type(
+    "kubectl run talk --image=busybox -- sh -c 'echo first-line; seq 300; sleep 9999'",
+  );
+  await terrarium.pods('ready', 'default/talk').click();
+  await details.getByRole('tab', { name: 'Logs' }).click();
+  await expect(details.locator('pre')).toContainText('300');
+  await expect(details.locator('pre')).not.toContainText('first-line');
+  await details.locator('[data-show-more]').click();
+  await expect(details.locator('pre')).toContainText('first-line');
+  await expect(details.locator('[data-show-more]')).toHaveCount(0);
+
+  const search = page.getByRole('dialog');
+  await page.keyboard.press('Control+k');
+  await expect(search.getByRole('option')).toHaveCount(40);
+  await search.locator('[data-show-more]').click();
+  await expect(search.getByRole('option').nth(40)).toBeAttached();
+});

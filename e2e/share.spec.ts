@@ -1,0 +1,200 @@
+// Share keeps what the user typed or chose, and gives away only what it shows.
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { decodeLink } from '#session/links/link.ts';
+import { findRun } from '#ui/pictures/image/carried-run.ts';
+import { expect, Terrarium, test } from './helpers/page.ts';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const pod = `apiVersion: v1
+kind: Pod
+metadata: {name: db}
+spec:
+  containers:
+    - name: db
+      image: nginx
+      env:
+        - name: MYSQL_ROOT_PASSWORD
+          value: hunter2
+`;
+
+const ready = (page: Page) => page.locator('[data-figure-ready="true"]');
+const lastCaption = (page: Page) => ready(page).locator('[data-stop] textarea').last();
+
+async function inSecondTab({ page }: Terrarium): Promise<Terrarium> {
+  const second = new Terrarium(await page.context().newPage(), 'desktop-en');
+  await second.open();
+  return second;
+}
+
+/** The inputs that the downloaded file holds, as JSON. */
+async function runInDownload(page: Page, button: string): Promise<string | undefined> {
+  const [download] = await Promise.all([
+    page.waitForEvent('download', { timeout: 180_000 }),
+    page.locator(button).click({ timeout: 90_000 }),
+  ]);
+  const packed = findRun(readFileSync(await download.path()));
+  return packed && JSON.stringify(decodeLink(packed).value?.run.inputs);
+}
+
+test("a link has the editor's unsaved text, and ends at the moment shown", async ({
+  terrarium,
+  page,
+  browser,
+}) => {
+  await terrarium.open();
+  await terrarium.up();
+  await terrarium.type('kubectl create configmap early');
+  await expect(terrarium.terminal).toContainText('configmap/early created');
+  await terrarium.type('kubectl create secret generic later --from-literal=a=b | tee later.txt');
+  await expect(terrarium.terminal).toContainText('secret/later created');
+  await terrarium.panel('files');
+  await page.locator('[data-editor] textarea').fill('# typed-not-saved');
+
+  await terrarium.panel('activity');
+  await page.locator('[data-entry]', { hasText: 'early' }).getByRole('button').first().click();
+  await terrarium.explain();
+  await terrarium.share('link');
+
+  const link = await page.locator('[data-share-text="link"]').inputValue();
+  const inputs = JSON.stringify(decodeLink(link.split('#run=')[1] ?? '').value?.run.inputs);
+  expect(inputs).toContain('configmap early');
+  expect(inputs).not.toContain('later');
+  await expect(page.getByRole('dialog')).not.toContainText('later.txt');
+  await expect(page.locator('[data-kind="secrets"]')).toHaveCount(0);
+
+  const other = new Terrarium(await browser.newPage({ serviceWorkers: 'block' }), 'desktop-en');
+  await other.page.goto(link);
+  await expect(other.page.locator('[data-subtitle]')).toBeVisible();
+  await other.panel('files');
+  await expect(other.page.locator('[data-editor] textarea')).toHaveValue('# typed-not-saved');
+  await expect(other.page.locator('[data-link-notice]')).toHaveCount(0);
+  await other.page.close();
+});
+
+test('an image holds the run only on request, and then its credentials are listed', async ({
+  terrarium,
+  page,
+}) => {
+  const includeRun = page.locator('[data-include-run]');
+  const credentials = page.locator('[data-kind="secrets"]');
+  await terrarium.open();
+  await terrarium.up();
+  await terrarium.openFile('db.yaml', pod);
+  await terrarium.apply();
+  await expect(terrarium.pods('ready', 'default/db')).toHaveCount(1);
+
+  await terrarium.share('picture');
+  for (const format of ['png', 'svg'])
+    expect(await runInDownload(page, `[data-save="${format}"]`)).toBeUndefined();
+  await expect(credentials).toHaveCount(0);
+  await includeRun.check();
+  await expect(credentials).toContainText('MYSQL_ROOT_PASSWORD: hunter2 in db.yaml');
+  expect(await runInDownload(page, '[data-save="png"]')).toContain('hunter2');
+
+  await terrarium.postAs('svg');
+  await expect(credentials).toContainText('MYSQL_ROOT_PASSWORD');
+  expect(await runInDownload(page, '[data-save="svg"]')).toContain('hunter2');
+  await page.keyboard.press('Escape');
+
+  // The choice was about the run as it was then.
+  await terrarium.type('helm create web && helm install web ./web');
+  await expect(terrarium.terminal).toContainText('STATUS: deployed');
+  await terrarium.share();
+  await expect(includeRun).not.toBeChecked();
+  expect(await runInDownload(page, '[data-save="svg"]')).toBeUndefined();
+  await page.locator('[data-share-tab="link"]').click();
+  await expect(credentials).toHaveText(/keys: MYSQL_ROOT_PASSWORD: hunter2 in db.yaml$/);
+
+  await page.goto('/figure.html?figure=election');
+  expect(await runInDownload(page, '[data-button="save"]')).toBeUndefined();
+});
+
+test("the example's captions and all options survive a reload and a second tab", async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open();
+  await terrarium.share('live');
+  await page.locator('[data-live-control="yaml"]').check();
+  await terrarium.postAs('gif');
+  await ready(page).locator('[data-figure-width="360"]').click();
+  await page.locator('[data-figure-theme]').selectOption('dark');
+  // The reload comes before the typing has paused.
+  await lastCaption(page).fill('My own ending');
+  await page.reload();
+
+  for (const tab of [terrarium, await inSecondTab(terrarium)]) {
+    await tab.page.bringToFront();
+    await tab.share();
+    await expect(lastCaption(tab.page)).toHaveValue('My own ending');
+    await expect(tab.page.locator('[data-figure-form]')).toHaveValue('gif');
+    await expect(tab.page.locator('[data-figure-theme]')).toHaveValue('dark');
+    await expect(tab.page.locator('[data-figure-width="360"]')).toHaveAttribute(
+      'aria-pressed',
+      'true',
+    );
+  }
+
+  await page.bringToFront();
+  await page.locator('[data-discard-script]').click();
+  await expect(lastCaption(page)).not.toHaveValue('My own ending');
+  await page.locator('[data-undo-discard]').click();
+  await expect(lastCaption(page)).toHaveValue('My own ending');
+  await page.locator('[data-share-tab="live"]').click();
+  await expect(page.locator('[data-live-control="yaml"]')).toBeChecked();
+});
+
+test('a script survives a reload, and two tabs that edit it keep both versions @long', async ({
+  terrarium,
+  page,
+}) => {
+  const script = (tab: Terrarium) => tab.page.locator('[data-figure-script]');
+  await terrarium.open();
+  await terrarium.type('kubectl run web --image=nginx');
+  await expect(terrarium.pods('ready', 'default/web')).toHaveCount(1);
+  await terrarium.share();
+  await ready(page).waitFor();
+  await terrarium.writeScript('half-written <terrarium-scene');
+  await terrarium.reload();
+  await terrarium.up();
+  await terrarium.share();
+  await expect(script(terrarium)).toHaveValue('half-written <terrarium-scene');
+
+  const second = await inSecondTab(terrarium);
+  await second.up();
+  await second.share();
+  await expect(script(second)).toHaveValue(/^half-written/);
+  await second.writeScript('from the second tab');
+  await second.page.close();
+  await terrarium.writeScript('from the first tab');
+
+  const own = page.locator('[data-figure-from] option[value^="script-"]');
+  await expect(own).toHaveCount(2);
+  await page.locator('[data-figure-from]').selectOption(await own.last().getAttribute('value'));
+  await expect(script(terrarium)).toHaveValue('from the second tab');
+});
+
+test('a caption stays with its stop in another language, and is listed once the stop is gone @long', async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open();
+  await terrarium.type('kubectl run web --image=nginx');
+  await expect(terrarium.pods('ready', 'default/web')).toHaveCount(1);
+  await terrarium.share();
+  await lastCaption(page).fill('My own result');
+  await page.reload();
+
+  await terrarium.open('?lang=ko');
+  await terrarium.up();
+  await terrarium.share();
+  await expect(lastCaption(page)).toHaveValue('My own result');
+  await page.keyboard.press('Escape');
+
+  await page.locator('[data-undo]').click();
+  await expect(terrarium.pods('ready', 'default/web')).toHaveCount(0);
+  await terrarium.share();
+  await expect(page.locator('[data-unused-captions]')).toContainText('My own result');
+});

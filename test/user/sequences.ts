@@ -1,0 +1,43 @@
+// Sequences that once failed, as a failure prints them. They run on bare machines.
+
+/** These also run in a real browser (`e2e/user.spec.ts`). */
+export const workspaceSequences = {
+  "Undo takes back a command's write, also in the editor":
+    'upload(a.yaml true),writeFromTerminal(a.yaml >),undo(),apply()',
+  'a file that the terminal overwrites keeps both versions':
+    'type(b.yaml),writeFromTerminal(b.yaml >),save(),reload()',
+  'vi keeps what Files has saved in the meantime, and Undo keeps what was typed':
+    'typeInVi(b.yaml),type(b.yaml),save(),leaveVi(:wq),undo(),reload()',
+  'a command in the past runs in the present':
+    'runLine(),runLine(),scrub(2),runLine(),scrub(2),injectFault(),scrub(2),type(a.yaml),save()',
+  'Undo and Redo of Continue from here work after a reload':
+    'runLine(),runLine(),runLine(),scrub(3),continueFromHere(),goLive(),runLine(),reload(),undo(),undo(),reload(),redo(),redo(),switchCluster(0)',
+};
+
+export const otherSequences = {
+  'Undo takes back an upload': 'upload(a.yaml true),upload(a.yaml true),undo(),apply()',
+  "vi writes under Files' unsaved text": 'typeInVi(a.yaml),type(a.yaml),leaveVi(:wq),save()',
+  'vi opens again after an Undo':
+    'typeInVi(a.yaml),undo(),upload(a.yaml true),typeInVi(a.yaml),leaveVi(:wq)',
+  'an Undo in a second tab is saved': 'runLine(),openTab(),undo(),reload()',
+  'forks within forks':
+    'runLine(),runLine(),scrub(2),continueFromHere(),goLive(),runLine(),runLine(),scrub(3),continueFromHere(),undo(),undo(),undo(),undo(),redo(),redo(),redo(),redo()',
+  "a link has the editor's text": 'type(a.yaml),shareLink()',
+  'a link ends at the moment shown': 'runLine(),writeFromTerminal(a.yaml >),scrub(2),shareLink()',
+  "the teacher's table is kept":
+    'pasteReport(Kim),pasteReport(Kim),closeDialog(),reload(),backUpAndRestore()',
+  "an example's caption and script are kept": 'editCaption(),editScript(),reload()',
+  'a cluster that storage has refused can be opened again':
+    'type(a.yaml),fillStorage(),runLine(),newCluster(),switchCluster(0)',
+  'a tab whose cluster was never stored opens the last one':
+    'runLine(),fillStorage(),openTab(),type(a.yaml),reload(),reload()',
+  "going back before an Apply doesn't turn a command's output into typing":
+    'upload(b.yaml false),writeFromTerminal(b.yaml >),apply(),scrub(0),continueFromHere()',
+  'an exam that runs out is graded': 'startExam(),runLine(),comeBackLater(1 true)',
+  'a retake keeps the best score':
+    'startExam(),solveQuestion(),submitExam(),startExam(),submitExam(),backUpAndRestore()',
+  'Start again in an exam can be taken back':
+    'startExam(),runLine(),restartAndRestore(1),restartAndRestore(2)',
+  'an exam follows the tab in which it went on': 'startExam(),runLine(),answerInOtherTab()',
+  'a second clearing keeps the first reports': 'pasteReport(Kim),clearTwiceAndRestore()',
+};

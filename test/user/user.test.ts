@@ -1,0 +1,38 @@
+// Runs the simulated user on a `Page` with a real session. README.md says how to read a failure.
+import fc from 'fast-check';
+import { it } from 'vitest';
+import { seedsFrom } from '#test/testing/seeds.ts';
+import { commandsOf, playSequence } from './commands.ts';
+import type { Driver } from './driver.ts';
+import { Model } from './model.ts';
+import { PageDriver } from './page-driver.ts';
+import { otherSequences, workspaceSequences } from './sequences.ts';
+import { userOfSeed, users, type User } from './users.ts';
+
+async function visit(
+  preset: User['preset'],
+  work: (driver: Driver) => Promise<void>,
+): Promise<void> {
+  const driver = await PageDriver.open(preset);
+  await work(driver).finally(() => driver.quit());
+}
+
+it.each(Object.entries({ ...workspaceSequences, ...otherSequences }))('%s', (_, sequence) =>
+  visit('bare', (driver) => playSequence(driver, sequence)),
+);
+
+it.each(seedsFrom('USER_SEEDS', 120).map((seed) => [seed, userOfSeed(seed)] as const))(
+  'seed %i, the %s',
+  async (seed, name) => {
+    const { preset, maxCommands, weights } = users[name];
+    const commands = fc.commands([commandsOf(weights)], { maxCommands, size: 'max' });
+    const keepsWork = fc.asyncProperty(commands, (steps) =>
+      visit(preset, async (real) => {
+        const model = new Model(await real.look());
+        await fc.asyncModelRun(() => ({ model, real }), steps);
+      }),
+    );
+
+    await fc.assert(keepsWork, { seed, numRuns: 1, unbiased: true });
+  },
+);
