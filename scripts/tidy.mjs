@@ -56,11 +56,7 @@ function ignoresTies(node) {
 
 function visit(file, node) {
   if (ignoresTies(node))
-    report(
-      file,
-      node,
-      'the order of ties depends on the engine: use ascending() of api/meta/order.ts',
-    );
+    report(file, node, 'the order of ties depends on the engine: use ascending() of lib/order.ts');
   if (ts.isExpressionStatement(node)) {
     let expression = node.expression;
     if (ts.isVoidExpression(expression)) expression = expression.expression;

@@ -25,9 +25,11 @@ jobs:
         part:
           [
             cluster,
+            install,
             stories,
             health,
             input,
+            user,
             engines,
             browser,
             course,

@@ -1,4 +1,4 @@
-# Serves the commit that last passed its tests at the root, and each release under /v<version>/ (decision 13).
+# Serves the newest commit of the default branch that has passed its tests at the root, and each release under /v<version>/ (decision 13).
 name: Pages
 
 on:
@@ -17,6 +17,7 @@ jobs:
     runs-on: ubuntu-latest
     concurrency: pages
     permissions:
+      actions: read
       contents: read
       pages: write
       id-token: write
@@ -26,10 +27,25 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          ref: ${{ github.event.workflow_run.head_sha || github.sha }}
+          ref: ${{ github.event.repository.default_branch }}
+          fetch-depth: 0
+      # Runs can end in any order, and a release's tag can be old, so the trigger doesn't choose the commit.
+      - name: Check out the newest commit that has passed
+        env:
+          GH_TOKEN: ${{ github.token }}
+        shell: bash
+        run: |
+          passed=$(gh run list --workflow Test --event push --status success --limit 1000 --json headSha --jq '.[].headSha')
+          history=$(git rev-list --first-parent HEAD)
+          newest=$(grep --max-count 1 --line-regexp --fixed-strings "$passed" <<< "$history")
+          git checkout --detach "$newest"
+      - uses: actions/configure-pages@v5
+        id: pages
       - uses: actions/setup-node@v4
         with: { node-version: 20, cache: npm }
       - run: npm ci && npm run build
+        env:
+          TERRARIUM_URL: ${{ steps.pages.outputs.base_url }}
       - name: Add every release
         env:
           GH_TOKEN: ${{ github.token }}

@@ -1,9 +1,9 @@
 // Bundles each of our CLIs for Node into a single fast-starting file: dist/kubectl.mjs,
-// dist/etcdutl.mjs.
+// dist/etcdctl.mjs and dist/etcdutl.mjs.
 import { build } from 'esbuild';
 import { fileURLToPath } from 'node:url';
 
-for (const name of ['kubectl', 'etcdutl'])
+for (const name of ['kubectl', 'etcdctl', 'etcdutl'])
   await build({
     entryPoints: [fileURLToPath(new URL(`../../bin/${name}.main.ts`, import.meta.url))],
     outfile: fileURLToPath(new URL(`../../dist/${name}.mjs`, import.meta.url)),

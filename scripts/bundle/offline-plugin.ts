@@ -1,5 +1,5 @@
 // The web app manifest, and a service worker that precaches the whole build.
-// `src/ui/store/start/offline.ts` registers it when the reader asks for offline use.
+// `src/ui/store/offline.ts` registers it when the reader asks for offline use.
 import { VitePWA } from 'vite-plugin-pwa';
 
 export const offlinePlugin = () =>

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { build, type BuildOptions } from 'esbuild';
 import type { Plugin } from 'vite';
-import { languages } from '../../src/actions/languages.ts';
+import { languages } from '../../src/text/languages.ts';
 import { bundledFiles } from './licenses-plugin.ts';
 
 const scripts = {

@@ -1,7 +1,7 @@
 // A Vite plugin that fills in `START_LANGUAGE` in a page's head. That function sets the document's
 // language, and requests its catalog together with the page's scripts rather than after them.
 import type { Plugin } from 'vite';
-import { languages } from '../../src/actions/languages.ts';
+import { languages } from '../../src/text/languages.ts';
 import { opensMore } from '../../src/ui/i18n/plain-visit.ts';
 
 /** `urls` has each language's parts. A plain visit needs only the first one. */

@@ -2,7 +2,7 @@
 // the worker will produce. Also writes the boot snapshots that the worker starts from.
 import { mkdirSync, writeFileSync } from 'node:fs';
 
-import { disasters } from '#scene/story/disasters.ts';
+import { disasters } from '#scene/tell/story/disasters.ts';
 import { DotSampler } from '#session/playback/dot-sampler.ts';
 import { LiveRun } from '#session/run/live-run.ts';
 import { openCluster } from '#session/run/open-cluster.ts';

@@ -1,10 +1,10 @@
 // "Cut off" once had four definitions, because seven files read a network fault's two sides for
-// themselves. This rule of tidy.mjs leaves that to the lowest layers (src/scene/facts/README.md).
+// themselves. This rule of tidy.mjs leaves that to the lowest layers (src/scene/model/facts/README.md).
 import ts from 'typescript';
 
 const checked = /^src\/(scene|ui)\/|^src\/scripted\/situations\.ts$/;
 /** To name a fault, other files use `sidesOf` or `machinesOf` in history/network-rules.ts. */
-const allowed = /^src\/scene\/(history\/|causes\/|facts\/|view\/infrastructure\.ts$)|\/testing\//;
+const allowed = /^src\/scene\/(record\/|model\/(causes\/|facts\/|infrastructure\.ts$))|\/testing\//;
 
 const isSide = (name) => ['from', 'to'].includes(name.getText());
 /** It goes by names, because the page's files aren't type-checked here. */
@@ -26,7 +26,9 @@ export function findFaultSideProblems(path, file) {
   const visit = (node) => {
     if (readsSide(node)) {
       const { line } = file.getLineAndCharacterOfPosition(node.getStart());
-      problems.push(`${path}:${line + 1} reads a side of a network fault: ask scene/facts instead`);
+      problems.push(
+        `${path}:${line + 1} reads a side of a network fault: ask scene/model/facts instead`,
+      );
     }
 
     ts.forEachChild(node, visit);

@@ -14,7 +14,7 @@ it.each([
   ['src/ui/a.ts', 'function draw({ rule: { kind, from } }) {}', 1],
   ['src/ui/a.ts', 'function draw({ to }: FaultRule) {}', 1],
   ['src/ui/a.ts', 'arrow.from + rule.kind', 0],
-  ['src/scene/facts/a.ts', 'rule.from', 0],
+  ['src/scene/model/facts/a.ts', 'rule.from', 0],
 ])('%s with `%s` has %i problems', (path, text, count) => {
   const file = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
   expect(findFaultSideProblems(path, file)).toHaveLength(count);

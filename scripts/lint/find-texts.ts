@@ -1,8 +1,8 @@
-// Finds the typed texts in the sources (src/actions/text.ts), without running them.
+// Finds the typed texts in the sources (src/text/text.ts), without running them.
 import { readFileSync } from 'node:fs';
 import ts from 'typescript';
-import { englishOf, keyOfText, type Declaration, type Template } from '#actions/text.ts';
-import { fieldTexts } from '#scene/story/reference/fields.ts';
+import { englishOf, keyOfText, type Declaration, type Template } from '#text/text.ts';
+import { fieldTexts } from '#scene/tell/story/reference/fields.ts';
 import { filesBelow } from '#test/testing/files.ts';
 
 export interface DeclaredText {
@@ -63,7 +63,7 @@ export function textsIn(file: string, source: string): DeclaredText[] {
 export function findTexts(): DeclaredText[] {
   const declared = filesBelow('src')
     .map((name) => `src/${name}`)
-    .filter((file) => /(?<!\.test)\.tsx?$/.test(file) && file !== 'src/actions/text.ts')
+    .filter((file) => /(?<!\.test)\.tsx?$/.test(file) && file !== 'src/text/text.ts')
     .flatMap((file) => textsIn(file, readFileSync(file, 'utf8')));
   const file = 'src/api/meta/own-descriptions.ts';
 

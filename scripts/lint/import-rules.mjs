@@ -23,6 +23,9 @@ const engine = [
  * it may import besides.
  */
 const modules = {
+  lib: [[]],
+  text: [['lib']],
+  lang: [['lib']],
   kernel: [[]],
   actions: [[], kernelTypes],
   raft: [[], assertions],
@@ -45,7 +48,7 @@ const modules = {
     ['actions', 'api', 'scene', 'session', 'lesson', 'tutorial'],
     '^src/wire/address\\.ts$',
   ],
-  worker: [['kernel', 'cluster', 'session', 'scripted'], '^src/actions/catalogs\\.ts$'],
+  worker: [['kernel', 'cluster', 'session', 'scripted'], '^src/text/catalogs\\.ts$'],
   ui: [
     ['actions', 'api', 'scene', 'lesson', 'tutorial', 'attach', 'scripted', 'worker'],
     protocol,
@@ -58,25 +61,26 @@ const modules = {
   chaos: [[...engine, 'scene', 'session', 'lesson', 'attach', 'server', 'ui']],
 };
 
-/** The layers of ui/, from the bottom up. A layer imports only those below it. */
-const floors = ['design', 'store', 'pictures', 'figures', 'panels', 'app', 'gallery'];
+/**
+ * The folders of a module, from the bottom up. Each imports only those before it. A name that ends
+ * in `/*` stands for the files at that folder's top level.
+ */
+const layers = {
+  ui: ['design', 'storage', 'store', 'clusters', 'pictures', 'figures', 'panels', 'app', 'gallery'],
+  'ui/store': [
+    ...['address', 'base', 'mirror', 'workspace', 'connection', 'saver', 'files', 'lesson'],
+    ...['reactions', '*', 'commands', 'hooks'],
+  ],
+  scene: [
+    ...['record', 'model/*', 'model/facts', 'model/causes', 'model/apps', 'model/closeups'],
+    ...['judge/goals', 'judge/settings', 'judge/diagnosis', 'judge/(effects|attribution)'],
+    ...['judge/*', 'judge/availability', 'tell/story', 'tell/outcomes'],
+    ...['draw/apps', 'draw/timeline', 'draw/map', 'draw/overview', '*'],
+  ],
+};
 
-/** The layers of scene/, likewise. The files at its top level put them together. */
-const sceneLayers = [
-  'history',
-  'view',
-  'facts',
-  'causes',
-  'apps',
-  'closeups',
-  'settings',
-  'diagnosis',
-  'story',
-  'timeline',
-  'outcomes',
-  'map',
-  'overview',
-];
+const patternOf = (module, layer) =>
+  `^src/${module}/${layer.endsWith('*') ? layer.replace('*', '[^/]+$') : `${layer}/`}`;
 
 /**
  * Forbids the files in `from` to import those in `to`. Each side has a `path` to match, and
@@ -85,31 +89,34 @@ const sceneLayers = [
  */
 const rule = (name, from, to) => ({ name, from, to });
 
+/** Whoever may import a module on the left may also import those that it's built on. */
+const foundations = { actions: ['text', 'lib'], api: ['lang', 'lib'] };
+const withFoundations = (folders) =>
+  folders.flatMap((name) => [name, ...(foundations[name] ?? [])]);
+
 export const importRules = [
   ...Object.entries(modules).map(([folder, [whole, ...files]]) =>
     rule(
       `module-${folder}`,
       { path: `^src/${folder}/`, pathNot: tests },
-      { path: '^(src|test)/', pathNot: [`^src/(${[folder, ...whole].join('|')})/`, ...files] },
+      {
+        path: '^(src|test)/',
+        pathNot: [`^src/(${withFoundations([folder, ...whole]).join('|')})/`, ...files],
+      },
     ),
   ),
-  ...floors
-    .slice(0, -1)
-    .map((floor, index) =>
+  ...Object.entries(layers).flatMap(([module, names]) =>
+    names.slice(0, -1).map((layer, index) =>
       rule(
-        `floor-${floor}`,
-        { path: `^src/ui/${floor}/`, pathNot: tests },
-        { path: `^src/ui/(${floors.slice(index + 1).join('|')})/` },
+        `layer-${module}/${layer}`,
+        { path: patternOf(module, layer), pathNot: tests },
+        {
+          path: names
+            .slice(index + 1)
+            .map((above) => patternOf(module, above))
+            .join('|'),
+        },
       ),
-    ),
-  ...sceneLayers.map((layer, index) =>
-    rule(
-      `scene-${layer}`,
-      { path: `^src/scene/${layer}/`, pathNot: tests },
-      {
-        path: '^src/scene/',
-        pathNot: `^src/scene/(${sceneLayers.slice(0, index + 1).join('|')})/`,
-      },
     ),
   ),
   rule(

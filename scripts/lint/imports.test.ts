@@ -17,8 +17,9 @@ it.each([
   ['src/kernel/a.ts', "export * from '#test/b.ts';", 'module-kernel'],
   ['src/kernel/a.ts', "const load = () => import('#api/b.ts');", 'module-kernel'],
   ['src/kernel/a.ts', "type B = typeof import('#api/b.ts');", 'module-kernel'],
-  ['src/ui/store/a.ts', "import '../panels/b.tsx';", 'floor-store'],
-  ['src/scene/view/a.ts', "import '../story/b.ts';", 'scene-view'],
+  ['src/ui/store/a.ts', "import '../panels/b.tsx';", 'layer-ui/store'],
+  ['src/scene/model/a.ts', "import '../tell/story/b.ts';", 'layer-scene/model/*'],
+  ['src/ui/store/mirror/a.ts', "import '../workspace/b.ts';", 'layer-ui/store/mirror'],
   [
     'src/programs/node/kubelet/a.ts',
     "import '../containerd/b.ts';",

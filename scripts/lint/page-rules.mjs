@@ -17,7 +17,7 @@ const exceptions = {
   'src/ui/i18n/jsx-runtime.ts': 'knows whether the document is translated',
   'src/ui/pictures/measure.ts': "caches the widths of the document's fonts",
   'src/ui/pictures/image/trace.ts': 'caches conversions of colours',
-  'src/ui/store/saved/database.ts': "names the browser's databases",
+  'src/ui/storage/database.ts': "names the browser's databases",
 };
 
 /** Calls that create a store or a subscription. */
@@ -62,6 +62,27 @@ function findStatementProblem(statement) {
   return 'runs on import: call it from a constructor or from the start of the page';
 }
 
+/** An option that is merely named `localStorage` doesn't count. */
+function touchesStorage(node) {
+  if (ts.isImportDeclaration(node)) return node.moduleSpecifier.text === 'idb-keyval';
+  if (!ts.isIdentifier(node) || !/^(localStorage|sessionStorage|indexedDB)$/.test(node.text))
+    return false;
+
+  const { parent } = node;
+  return (
+    ts.isPropertyAccessExpression(parent) ||
+    ts.isShorthandPropertyAssignment(parent) ||
+    parent.name !== node
+  );
+}
+
+const ownsState = /^src\/ui\/store\/(?!reactions\/|hooks\/|base\/store\.ts)/;
+
+const subscribesToStore = (node) =>
+  ts.isPropertyAccessExpression(node) &&
+  node.name.text === 'subscribe' &&
+  !/^(this|storage)$/.test(node.expression.getText());
+
 /** `page.view.closeDialog` without a call compiles, but loses its `this`. */
 function isUnboundMethod(node, methods) {
   if (!ts.isPropertyAccessExpression(node) || !methods.has(node.name.text)) return false;
@@ -91,6 +112,13 @@ export function findPageProblems(files) {
   }
 
   function visit(node) {
+    if (subscribesToStore(node) && ownsState.test(node.getSourceFile().fileName))
+      report(node, 'a store never subscribes to another one: connect them in store/reactions');
+    if (touchesStorage(node) && !node.getSourceFile().fileName.startsWith('src/ui/storage/'))
+      report(
+        node,
+        "only ui/storage touches the browser's storage: declare the data in its registry",
+      );
     if (ts.isVoidExpression(node)) report(node, 'void: hand a promise to page.errors.catch()');
     if (isUnboundMethod(node, storeMethods))
       report(node, 'a method that is passed on loses `this`: wrap it in an arrow function');

@@ -8,7 +8,7 @@ const parse = (path: string, text: string) =>
 
 const problemsOf = (text: string) =>
   findPageProblems([
-    parse('src/ui/store/frame/view-store.ts', 'export class ViewStore { close() {} }'),
+    parse('src/ui/store/workspace/view-store.ts', 'export class ViewStore { close() {} }'),
     parse('src/ui/panels/some.tsx', text),
   ]);
 
@@ -24,6 +24,9 @@ it.each([
   ['if (isWide()) start();', 'runs on import'],
   ['const onClick = () => void save();', 'void'],
   ['const button = () => <b onClick={page.view.close} />;', 'loses `this`'],
+  ["const read = () => localStorage.getItem('a');", 'only ui/storage'],
+  ['const clear = () => window.sessionStorage.clear();', 'only ui/storage'],
+  ["import { get } from 'idb-keyval';", 'only ui/storage'],
 ])('refuses %s', (text, problem) => {
   expect(problemsOf(text)).toEqual([expect.stringContaining(problem)]);
 });

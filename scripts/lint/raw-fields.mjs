@@ -1,23 +1,25 @@
 // About 13 places once decided for themselves whether a pod runs, and a dead container had a green
-// tick in some of them. This rule of tidy.mjs leaves that to src/scene/facts/verdicts.ts.
+// tick in some of them. This rule of tidy.mjs leaves that to src/scene/model/facts/verdicts.ts.
 import ts from 'typescript';
 
 const checked = /^src\/(scene|ui)\//;
-const allowed = /^src\/scene\/(history|facts)\/|\/testing\//;
+const allowed = /^src\/scene\/(record|model\/facts)\/|\/testing\//;
 
 /** The files that show or follow Kubernetes' report as a report, and why. They may compare it. */
 const reporters = {
-  'scene/closeups/configuration/config.ts': 'whether a pod from the boot snapshot has ever started',
-  'scene/closeups/workloads/clocks.ts': 'draws the report beside the fact',
-  'scene/closeups/workloads/rollout.ts': 'draws what the Deployment controller counts',
-  'scene/diagnosis/rules/storage/data-shared.ts': 'pods that have started, even if they crash now',
-  'scene/diagnosis/visitors.ts': 'finds the pods whose report is wrong',
-  'scene/goals/measure.ts': 'a goal is what the learner can check with kubectl',
-  'scene/goals/tracker.ts': 'a goal is what the learner can check with kubectl',
-  'scene/story/effects/effect-log.ts': 'describes the stored object that a write deleted',
-  'scene/story/find-blockers.ts': 'finds the reports that a controller waits for',
-  'scene/timeline/recorder.ts': 'counts the pods that are listed as Ready',
-  'scene/timeline/workload-group.ts': 'tells the report beside the fact',
+  'scene/model/closeups/configuration/config.ts':
+    'whether a pod from the boot snapshot has ever started',
+  'scene/model/closeups/workloads/clocks.ts': 'draws the report beside the fact',
+  'scene/model/closeups/workloads/rollout.ts': 'draws what the Deployment controller counts',
+  'scene/judge/diagnosis/rules/storage/data-shared.ts':
+    'pods that have started, even if they crash now',
+  'scene/judge/diagnosis/visitors.ts': 'finds the pods whose report is wrong',
+  'scene/judge/goals/measure.ts': 'a goal is what the learner can check with kubectl',
+  'scene/judge/goals/tracker.ts': 'a goal is what the learner can check with kubectl',
+  'scene/judge/effects/effect-log.ts': 'describes the stored object that a write deleted',
+  'scene/judge/find-blockers.ts': 'finds the reports that a controller waits for',
+  'scene/judge/availability/recorder.ts': 'counts the pods that are listed as Ready',
+  'scene/draw/timeline/workload-group.ts': 'tells the report beside the fact',
   'ui/panels/lesson/goals/GoalPicture.tsx': 'the mark that a goal asks for',
 };
 

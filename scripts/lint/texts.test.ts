@@ -1,8 +1,8 @@
 // Checks the rules that apply to every typed text and its Korean. The compiler has already checked
 // the parameters of the English.
 import { expect, it } from 'vitest';
-import type { Template } from '#actions/text.ts';
-import { formatText } from '#actions/formats.ts';
+import type { Template } from '#text/text.ts';
+import { formatText } from '#text/formats.ts';
 import { findGaps, findMistakes, updateEntries } from '../texts/compare.ts';
 import { readEntries, toCatalog } from '../texts/po-file.ts';
 import { findTexts } from './find-texts.ts';
@@ -66,7 +66,7 @@ it('shows the same values in both languages, in actions', () => {
 
 it('ends the Korean of hops and moments as a sentence, with a noun before each particle', () => {
   const hops = texts.filter(({ file }) =>
-    /^src\/scene\/history\/(describe-event|moments)/.test(file),
+    /^src\/scene\/record\/(describe-event|moments)/.test(file),
   );
   expect(hops).not.toEqual([]);
   for (const { key, ko } of hops)
@@ -81,8 +81,9 @@ it('keeps the sentences of stories short, and ends the Korean ones as they shoul
   const label = /^(letter|offer|beat|title|did)\.|\.did([A-Z]\w*)?$/;
   const told = texts.filter(
     ({ file, key }) =>
-      /^src\/scene\/(story|reason|diagnosis\/impact|view\/request\.ts)/.test(file) &&
-      !label.test(key),
+      /^src\/scene\/(tell\/story|judge\/(effects|attribution|find-blockers|diagnosis\/impact)|reason|record\/request\.ts)/.test(
+        file,
+      ) && !label.test(key),
   );
   expect(told.length).toBeGreaterThan(400);
   for (const { key, en, ko } of told) {

@@ -10,7 +10,7 @@ export const sampledFiles = [
   'lesson/tutor/causes',
   'ui/figures/figures.test',
   // Each experiment has three seeds, so that is one seed of each.
-  'scene/timeline/experiments.test',
+  'scene/draw/timeline/experiments.test',
 ];
 
 export interface LongRun {
@@ -38,6 +38,7 @@ export function planLongRun({ day, scale, lessons, tasks }: LongRun): Record<str
       'LONG_TESTS=1 npx vitest run manifests diagnosis/problems large-cluster transcripts bundle/package pictures/map store/modes editor/snippets',
       `npx vitest run ${sampledFiles.join(' ')}`,
     ],
+    install: ['LONG_TESTS=1 npx vitest run bundle/install'],
     stories: [
       `FIRST_SEED=${firstSeed} STORY_SEEDS=${25 * scale} npx vitest run story/truth story/evidence reducers/waits`,
       'EXPERIMENTS=180 npx vitest run story/experiments',
@@ -58,6 +59,7 @@ export function planLongRun({ day, scale, lessons, tasks }: LongRun): Record<str
       `FIRST_SEED=${firstSeed} UNDO_SEEDS=${3 * scale} npx vitest run undo-and-reload`,
       `FIRST_SEED=${firstSeed} SKIP_SEEDS=${3 * scale} npx vitest run session/skip`,
     ],
+    user: [`FIRST_SEED=${firstSeed} USER_SEEDS=${200 * scale} npx vitest run test/user`],
     engines: [`${playwright} --project firefox --project webkit --workers 1`],
     browser: [
       `${playwright} --project 'desktop-*' --project 'phone-*' --fully-parallel --shard ${shard + 1}/${shards}`,

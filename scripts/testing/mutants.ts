@@ -25,10 +25,10 @@ const recordedControllers = [
 
 /** The folders that are mutated. */
 export const areas: ReadonlyMap<string, readonly string[]> = new Map([
-  ['stories', ['src/scene/story']],
-  ['close-ups', ['src/scene/closeups', 'src/ui/pictures/closeups']],
-  ['diagnosis', ['src/scene/diagnosis']],
-  ['facts', ['src/scene/facts']],
+  ['stories', ['src/scene/tell/story', 'src/scene/judge/effects', 'src/scene/judge/attribution']],
+  ['close-ups', ['src/scene/model/closeups', 'src/ui/pictures/closeups']],
+  ['diagnosis', ['src/scene/judge/diagnosis']],
+  ['facts', ['src/scene/model/facts']],
   ['tutor', ['src/lesson/tutor']],
   [
     'security',
@@ -49,7 +49,7 @@ export const areas: ReadonlyMap<string, readonly string[]> = new Map([
   ['scheduler', [`${controlPlane}/kube-scheduler`]],
   ['kubelet', ['src/programs/node/kubelet']],
   ['kube-proxy', ['src/programs/node/kube-proxy']],
-  ['map', ['src/scene/map', 'src/ui/pictures/map']],
+  ['map', ['src/scene/draw/map', 'src/ui/pictures/map']],
 ]);
 
 export const sourcesOf = (folders: readonly string[]): string[] =>

@@ -5,9 +5,9 @@ import { findTests, needsOf } from './sort-tests.ts';
 it.each([
   ['src/raft/raft-script.test.ts', 'nothing'],
   // It imports the session protocol's types, which transitively depend on the cluster.
-  ['src/ui/store/picture/scene-store.test.ts', 'nothing'],
+  ['src/ui/store/mirror/scene-store.test.ts', 'nothing'],
   ['test/cluster/boot.test.ts', 'cluster'],
-  ['src/scene/story/truth.test.ts', 'cluster'],
+  ['src/scene/tell/story/truth.test.ts', 'cluster'],
   ['test/seeds.test.ts', 'child-process'],
 ])('%s needs: %s', (file, needs) => {
   expect(findTests()).toContain(file);

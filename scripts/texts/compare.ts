@@ -1,5 +1,5 @@
 // Compares a language's entries with the texts in the sources.
-import { formatText } from '#actions/formats.ts';
+import { formatText } from '#text/formats.ts';
 import type { DeclaredText } from '../lint/find-texts.ts';
 import { formsOf, type Entries, type Entry } from './po-file.ts';
 

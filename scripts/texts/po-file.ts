@@ -2,9 +2,9 @@
 // `msgid` is the English that was translated. A plural form is an entry of its own: `key (one)`.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { po } from 'gettext-parser';
-import type { Catalog } from '#actions/catalogs.ts';
-import { languages } from '#actions/languages.ts';
-import type { Template } from '#actions/text.ts';
+import type { Catalog } from '#text/catalogs.ts';
+import { languages } from '#text/languages.ts';
+import type { Template } from '#text/text.ts';
 
 export interface Entry {
   readonly english: string;

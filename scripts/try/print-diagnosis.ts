@@ -1,8 +1,8 @@
 // Runs shell scripts on new clusters, and prints the health line and the problem list as text.
 // `node scripts/run.mjs scripts/try/print-diagnosis.ts FILE...`
-// `src/scene/diagnosis/testing/play-script.ts` lists the directives, such as `@look` and `@do`.
+// `src/scene/judge/diagnosis/testing/play-script.ts` lists the directives, such as `@look` and `@do`.
 import { readFileSync } from 'node:fs';
-import { playScript } from '#scene/diagnosis/testing/play-script.ts';
+import { playScript } from '#scene/judge/diagnosis/testing/play-script.ts';
 
 for (const file of process.argv.slice(2)) {
   console.log(`=== ${file}`);

@@ -1,7 +1,7 @@
-// `npm run -s story < script` prints a story as text. The files in src/scene/story/testdata show the
+// `npm run -s story < script` prints a story as text. The files in src/scene/tell/story/testdata show the
 // format of a script.
 import { readFileSync } from 'node:fs';
-import { playStory } from '#scene/story/testing/play.ts';
+import { playStory } from '#scene/tell/story/testing/play.ts';
 
 const usage =
   'A script is a line such as `default seed 1`, then lines such as `60s kubectl get pods`.';

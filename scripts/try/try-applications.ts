@@ -6,11 +6,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { ApiObject } from '#api/meta/object.ts';
-import { printYaml } from '#api/yaml/print-yaml.ts';
-import { objectsIn } from '#scene/apps/manifest-lines.ts';
-import { Workbench } from '#scene/apps/testing/workbench.ts';
-import { injectMistake } from '#scene/diagnosis/testing/inject-mistake.ts';
-import { say } from '#scene/story/testing/words.ts';
+import { printYaml } from '#lang/yaml/print-yaml.ts';
+import { objectsIn } from '#scene/draw/apps/manifest-lines.ts';
+import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
+import { injectMistake } from '#scene/judge/diagnosis/testing/inject-mistake.ts';
+import { say } from '#scene/tell/story/testing/words.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -10,14 +10,14 @@
 //   --korean     prints them in Korean
 import { parseArgs } from 'node:util';
 import '#test/testing/load-catalogs.ts';
-import type { Sentence } from '#actions/text.ts';
+import type { Sentence } from '#text/text.ts';
 import type { Lesson } from '#lesson/lesson.ts';
 import { parseLesson } from '#lesson/parse-lesson.ts';
 import { findTicks } from '#lesson/testing/find-ticks.ts';
 import { filesOf, readOrder } from '#lesson/testing/folders.ts';
 import { followSlowly } from '#lesson/testing/follow-slowly.ts';
 import { verifyTutor, type Finding } from '#lesson/testing/verify-tutor.ts';
-import { formatText } from '#actions/formats.ts';
+import { formatText } from '#text/formats.ts';
 import harmlessTicks from './harmless-ticks.json' with { type: 'json' };
 
 const { values, positionals } = parseArgs({
