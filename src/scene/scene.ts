@@ -26,6 +26,7 @@ import {
   reduceLoopStart,
   reduceTraffic,
 } from './record/reducers/processes.ts';
+import { PodRequestsReducer } from './record/reducers/pod-requests.ts';
 import { ProxyRulesReducer } from './record/reducers/proxy-rules.ts';
 import { WaitReducer } from './record/reducers/waits.ts';
 import { EffectLog } from './judge/effects/effect-log.ts';
@@ -116,6 +117,10 @@ export class Scene {
   private readonly waits = new WaitReducer();
   private readonly folders = new FolderReducer();
   private readonly proxyRules = new ProxyRulesReducer();
+  private readonly podRequests = new PodRequestsReducer((ip) => {
+    const uid = this.effects.owners.backendAt(ip)?.pod.metadata.uid;
+    return uid && `pod:${uid}`;
+  });
   private readonly stored: StoreReducer;
   private readonly revisions = new Revisions();
   private readonly podHistories = new Map<string, EventId[]>();
@@ -176,6 +181,7 @@ export class Scene {
     if (isRoot) this.begin(event);
     this.wires.sweep(context);
     this.proxyRules.sweep(context);
+    this.podRequests.sweep(context, type);
     this.reduce(event, type, source);
     this.log.see(event);
     this.files.see(event);
@@ -370,6 +376,7 @@ export class Scene {
     if (message.family === 'data') {
       this.observations.seeMessage(event.atMs, message);
       this.failedRequests.see(event);
+      this.podRequests.see(event);
       this.effects.seeMessage(event, message);
     }
 
@@ -392,6 +399,7 @@ export class Scene {
     switch (source) {
       case 'net':
         reduceKernel(context, this.wires, event);
+        this.podRequests.see(event);
         if (isApplicationDial(event.data as KernelEvent)) this.collect(event);
         if (type !== 'net.dropped') return;
         break;
@@ -482,6 +490,8 @@ export class Scene {
       if (resource === 'endpointslices') this.proxyRules.seeSlice(this.context, event.atMs, change);
       if (change.after === null && (resource === 'pods' || resource === 'nodes'))
         this.waits.subjectDeleted(this.context, subjectOf(change.parts));
+      if (change.after === null && resource === 'pods')
+        this.podRequests.podDeleted(this.context, `pod:${change.before?.metadata?.uid}`);
       this.moments.changed(event, change);
       this.timeline.seeChange(event.atMs, change);
       this.effects.seeChange(event, change);

@@ -21,6 +21,9 @@ const maxLeadMs = 1500;
 /** Time for the relay to open or close its ports. */
 const relayMs = 400;
 
+/** A figure has no room for the pods' counts of requests, which would only add frames. */
+const isDrawn = ({ table }: SceneRecord) => table !== 'requests';
+
 /** A session, and what its frames have said so far. */
 export class Cluster {
   readonly table = new Map<string, SceneRecord>();
@@ -53,7 +56,7 @@ export class Cluster {
   private take(event: SessionEvent): void {
     if (event.kind === 'crashed') this.crash = event.message;
     if (event.kind === 'restart')
-      for (const record of event.scene) this.table.set(record.id, record);
+      for (const record of event.scene.filter(isDrawn)) this.table.set(record.id, record);
     if (event.kind !== 'frame') return;
 
     const { diff, nowMs, playhead, motion, watched, dots } = event.frame;
@@ -67,7 +70,11 @@ export class Cluster {
         diff.removed.includes(each)
       );
     });
-    applyDiff(this.table, diff);
+    applyDiff(this.table, {
+      ...diff,
+      added: diff.added.filter(isDrawn),
+      updated: diff.updated.filter(isDrawn),
+    });
     this.nowMs = nowMs;
     this.sceneMs = trailingMs(playhead) ?? nowMs;
     if (motion !== undefined) this.takeMotion(motion);

@@ -253,6 +253,21 @@ export interface FolderRecord extends FolderUser {
   readonly isMounted: boolean;
 }
 
+/** How many requests a pod was seen to answer or fail since it was created. It's up to a second behind. */
+export interface RequestsRecord {
+  readonly table: 'requests';
+  /** `requests:<the id of the pod's record>` */
+  readonly id: string;
+  /** HTTP responses with a status below 500. */
+  readonly answered: number;
+  /** Other responses, requests without one, and failed attempts to connect. */
+  readonly failed: number;
+  /** Whether some of its latest requests failed. */
+  readonly isFailing: boolean;
+}
+
+export const requestsIdOf = (podId: string): string => `requests:${podId}`;
+
 /** Any record. `table` is its type, and `id` is unique across all tables. */
 export type SceneRecord =
   | MachineRecord
@@ -264,7 +279,8 @@ export type SceneRecord =
   | FaultRecord
   | TrafficRecord
   | WaitRecord
-  | FolderRecord;
+  | FolderRecord
+  | RequestsRecord;
 
 /** A change to the displayed scene. `updated` holds the new values. */
 export interface SceneDiff {

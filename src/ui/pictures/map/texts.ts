@@ -74,6 +74,12 @@ export const podWords = defineTexts('map.pod', {
   down: 'down',
 });
 
+export const podRequests = defineTexts('map.requests', {
+  answered: '{{count}} answered',
+  failed: '{{count}} failed',
+  both: 'Requests to this pod: {{answered}} answered, {{failed}} failed',
+});
+
 export const roles = defineTexts('map.raft', {
   leader: 'leader',
   follower: 'follower',

@@ -11,6 +11,7 @@ import type {
   ObjectRecord,
   PodRecord,
   ProcessRecord,
+  RequestsRecord,
   SceneDiff,
   SceneRecord,
   TrafficRecord,
@@ -47,6 +48,7 @@ export interface SceneState {
   readonly traffic: ReadonlyMap<string, TrafficRecord>;
   readonly waits: ReadonlyMap<string, WaitRecord>;
   readonly folders: ReadonlyMap<string, FolderRecord>;
+  readonly requests: ReadonlyMap<string, RequestsRecord>;
   /** Incremented on each restart. Anything derived from an earlier epoch is stale. */
   readonly epoch: number;
 }
@@ -70,6 +72,7 @@ const emptyScene = (epoch: number): SceneState => ({
   traffic: new Map(),
   waits: new Map(),
   folders: new Map(),
+  requests: new Map(),
 });
 
 /** Whether the map draws the pod as a component of its machine, like etcd or kube-proxy. */
@@ -87,6 +90,7 @@ const tableNames = {
   traffic: 'traffic',
   wait: 'waits',
   folder: 'folders',
+  requests: 'requests',
 } as const;
 const keyOf = (record: SceneRecord) =>
   record.table === 'machine' || record.table === 'node' ? record.name : record.id;

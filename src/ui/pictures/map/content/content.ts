@@ -50,6 +50,8 @@ export interface Fit {
   readonly agents: Exclude<Form, 'folded'>;
   /** The height of a closed row's pods, if there is room for more than the compact one. */
   readonly podHeight?: number | undefined;
+  /** In free play, the height of the pods that have room for their containers, address and requests. */
+  readonly roomyHeight?: number | undefined;
   /** What a very low pane leaves out, so that pods are in view. */
   readonly omits?: 'lane' | 'lane-and-agents';
   /** Whether the demo shop and the add-ons are one line each. */

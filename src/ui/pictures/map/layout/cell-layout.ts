@@ -1,5 +1,6 @@
 // Places some pods of one row in one area: as cards, by name, as squares, or as their number.
 import { memoizeByIdentity } from '#lib/memoize.ts';
+import type { Sentence } from '#text/text.ts';
 import { shortPod } from '#scene/record/names.ts';
 import type { PodRecord } from '#scene/record/records.ts';
 import type { MapContent } from '../content/content.ts';
@@ -29,6 +30,9 @@ const signedWidth = 82;
 const minSquareWidth = 8;
 /** The padding and the sign beside a name. */
 const namePadding = 26;
+/** A roomy pod has more padding, and larger letters. */
+const roomyNamePadding = 36;
+const roomyNameScale = 1.12;
 /** A pod's own padding and border. */
 const edgePadding = 12;
 /** The padding of a pod that barely holds its name and its word. */
@@ -61,17 +65,32 @@ const namesOf = memoizeByIdentity(({ name }: PodRecord) => {
   return { short, suffix, width: measure(short, true) };
 });
 
-/** The longest form of a pod's name that fits. The row's label already names its owner. */
+const longestNameOf = memoizeByIdentity(({ pods }: Row) =>
+  pods.reduce((longest, pod) => Math.max(longest, namesOf(pod).width), 0),
+);
+
+/** The longest form of a pod's name that fits all of its row's pods. The row's label already names their owner. */
 function fittingName(pod: PodRecord, row: Row, room: number): string {
-  const { short, suffix, width } = namesOf(pod);
-  return row.kind === 'workload' && width > room ? suffix : short;
+  const { short, suffix } = namesOf(pod);
+  return row.kind === 'workload' && longestNameOf(row) > room ? suffix : short;
+}
+
+/** Once one of a row's pods has shortened its name to make room for a word, they all do. */
+export function inOneStyle(row: Row, marks: readonly PodMark[]): readonly PodMark[] {
+  const isWhole = ({ name, pods }: PodMark) => name === namesOf(pods[0]).short;
+  const named = marks.filter(({ form, name }) => form === 'named' && name !== '');
+  if (row.kind !== 'workload' || named.every(isWhole)) return marks;
+
+  return marks.map((mark) =>
+    mark.form === 'named' && isWhole(mark) ? { ...mark, name: namesOf(mark.pods[0]).suffix } : mark,
+  );
 }
 
 /** A name that is cut at its end has no room for a second ellipsis. */
 const cutOnce = (name: string, room: number): string =>
   measure(name, true) <= room ? name : name.replace(/^…/, '');
 
-const markOf = (
+export const markOf = (
   pod: PodRecord,
   row: Row,
   form: PodMark['form'],
@@ -85,7 +104,14 @@ const markOf = (
   form,
   pods: [pod],
   row,
-  name: cutOnce(fittingName(pod, row, w - namePadding), w - edgePadding),
+  name: cutOnce(
+    fittingName(
+      pod,
+      row,
+      form === 'roomy' ? (w - roomyNamePadding) / roomyNameScale : w - namePadding,
+    ),
+    w - edgePadding,
+  ),
   texts: [],
 });
 
@@ -152,8 +178,10 @@ function placeNamed(
   perLine: number,
   h = podHeight,
 ): readonly PodMark[] {
-  const longest = Math.max(...row.pods.map((pod) => namesOf(pod).width));
-  const w = Math.min(clamp(longest + 34, usualWidth, 200), (area.w + gap) / perLine - gap);
+  const w = Math.min(
+    clamp(longestNameOf(row) + 34, usualWidth, 200),
+    (area.w + gap) / perLine - gap,
+  );
 
   return pods.map((pod, at) => {
     const x = area.x + (at % perLine) * (w + gap);
@@ -239,6 +267,7 @@ function withStatus(mark: PodMark, room: number): PodMark {
     // A workload's pod is told apart by its row, but one without an owner only by its name.
     const shortest = row.kind === 'workload' ? '' : name;
     return [
+      { name: fittingName(pod, row, mark.w - namePadding), status: pod.status },
       { name, status: pod.status },
       { name: shortest, status: pod.status },
       { name: shortest, status: shortStatusOf(pod) },
@@ -251,9 +280,18 @@ function withStatus(mark: PodMark, room: number): PodMark {
   const all = failingOf(row.pods).map(facesOf);
   const face = facesOf(own)
     .map((each, at) => ({ ...each, w: Math.max(mark.w, ...all.map((faces) => faces[at]?.w ?? 0)) }))
-    .find(({ w }) => w <= room);
+    .find(({ w }, at) => w <= (at === 0 ? mark.w : room));
 
   return { ...mark, ...face };
+}
+
+/** What a pod says instead of its status, unless it's Ready, Pending or failing. */
+export function wordOf(pod: PodRecord): Sentence | undefined {
+  const look = podVerdict(pod);
+  if (look === 'ready' || look === 'failing' || look === 'pending') return undefined;
+
+  // Until its kubelet has reported on it, nothing is starting it.
+  return podWords[look === 'creating' && pod.status === 'Pending' ? 'assigned' : look]();
 }
 
 /**
@@ -262,18 +300,17 @@ function withStatus(mark: PodMark, room: number): PodMark {
  */
 function withWord(mark: PodMark, spare: number, { say }: MapContent): PodMark {
   const [pod] = mark.pods;
-  const look = podVerdict(pod);
-  if (look === 'ready' || look === 'failing' || look === 'pending' || mark.row.kind === 'unknown')
-    return mark;
+  const word = wordOf(pod);
+  if (word === undefined || mark.row.kind === 'unknown') return mark;
 
-  // Until its kubelet has reported on it, nothing is starting it.
-  const isOnlyBound = look === 'creating' && pod.status === 'Pending';
-  const status = say(podWords[isOnlyBound ? 'assigned' : look]());
+  const status = say(word);
   const room = mark.w - measure(status) - 16;
-  const name = fittingName(pod, mark.row, 0);
-  if (measure(name, true) <= room) return { ...mark, name, status };
+  if (measure(mark.name, true) <= room) return { ...mark, status };
   if (mark.h >= 2 * lineHeight + 2 && room >= 0)
     return { ...mark, texts: [{ whole: status, lines: [status], isStatus: true }] };
+
+  const name = fittingName(pod, mark.row, 0);
+  if (measure(name, true) <= room) return { ...mark, name, status };
 
   const w = mark.w + spare;
   const tightRoom = w - measure(status) - tightPadding;

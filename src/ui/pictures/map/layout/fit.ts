@@ -8,6 +8,7 @@ import type { Fit, MapContent } from '../content/content.ts';
 import { clamp } from './geometry.ts';
 import { emptyRowsHeight, layoutMap, markerHeight, minWindowHeight } from './layout.ts';
 import type { MapLayout, PlacedRow } from './plan.ts';
+import { roomyHeights } from './roomy-layout.ts';
 import { openingHeight, usualRowHeight, wrappedRowHeight } from './row-layout.ts';
 
 const zooms = [2.4, 2, 1.7, 1.45, 1.3, 1.15];
@@ -15,7 +16,7 @@ const zooms = [2.4, 2, 1.7, 1.45, 1.3, 1.15];
 const columnWidth = 215;
 const minWidth = 440;
 const cardLineHeight = 44;
-const roomyPodHeights = [36, 32, 28];
+const tallPodHeights = [36, 32, 28];
 /** The height that must be left for rows, for the machines to be whole, to be roomy and to be magnified. */
 const rowsRoom = { least: 88, roomy: 6 * usualRowHeight, magnified: 9 * usualRowHeight };
 /** Leaves room for an outline around the outermost machines. */
@@ -45,10 +46,12 @@ export interface FitOptions {
   readonly needsControlPlane?: boolean;
   /** A lesson's step is sized and centered for what it shows, and avoids scrolling. */
   readonly isComposed?: boolean;
-  /** Pods matter more than components, which isn't so in a lesson or an embed. */
-  readonly mayOmit?: boolean;
+  /** Pods matter more than components, which isn't so in a lesson or an embed. They may be roomy, and components left out. */
+  readonly isFreePlay?: boolean;
   /** What this fit has folded stays folded. */
   readonly current?: Fit | undefined;
+  /** Whether the pods may be taller than in `current`. */
+  readonly mayGrow?: boolean;
 }
 
 const sum = (numbers: readonly number[]) => numbers.reduce((a, b) => a + b, 0);
@@ -155,11 +158,12 @@ function omitForRows(content: MapContent, size: Size, fit: Fit): Fit {
 }
 
 /** Makes the pods as tall as all rows have room for. It goes by the workloads' specs, and not by their pods. */
-function growPods(content: MapContent, size: Size, fit: Fit, { current }: FitOptions): Fit {
+function growPods(content: MapContent, size: Size, fit: Fit, options: FitOptions): Fit {
+  const { current, mayGrow, isFreePlay } = options;
   const { width, height } = roomIn(size, fit.zoom);
   const rows = content.rows.map((row) => (row.kind === 'workload' ? { ...row, pods: [] } : row));
-  const hasRoom = (podHeight: number) => {
-    const taller = { ...fit, podHeight, minRowsHeight: 0 };
+  const hasRoom = (heights: Pick<Fit, 'podHeight' | 'roomyHeight'>) => {
+    const taller = { ...fit, ...heights, minRowsHeight: 0 };
     const layout = layoutMap({ ...content, rows }, { width, height: Infinity }, taller);
     const opening = sum(layout.rows.map((row) => heightOf(row, layout) - row.h));
     // The last row's pods may wrap.
@@ -167,16 +171,23 @@ function growPods(content: MapContent, size: Size, fit: Fit, { current }: FitOpt
     return layout.height + opening + wrapping <= height;
   };
 
-  // They grow again only when the rows move anyway.
-  const keepsStill = current?.areExtrasFolded === fit.areExtrasFolded;
-  const most = keepsStill ? (current.podHeight ?? 0) : Infinity;
-  return { ...fit, podHeight: roomyPodHeights.find((each) => each <= most && hasRoom(each)) };
+  // Otherwise they grow only when the rows move anyway.
+  const limit = mayGrow || current?.areExtrasFolded !== fit.areExtrasFolded ? undefined : current;
+  const tallest = (name: 'podHeight' | 'roomyHeight', heights: readonly number[], others = {}) =>
+    heights
+      .filter((each) => limit === undefined || each <= (limit[name] ?? 0))
+      .find((each) => hasRoom({ ...others, [name]: each }));
+
+  const podHeight = tallest('podHeight', tallPodHeights);
+  const mayBeRoomy = isFreePlay === true && podHeight === tallPodHeights[0];
+  const roomyHeight = mayBeRoomy ? tallest('roomyHeight', roomyHeights, { podHeight }) : undefined;
+  return { ...fit, podHeight, roomyHeight };
 }
 
 /** How to draw the map in a pane of `size` CSS pixels. Rows that still don't fit will scroll. */
 export function chooseFit(content: MapContent, size: Size, options: FitOptions = {}): Fit {
   const folded = fold(content, size, chooseSize(content, size, options), options);
-  const lean = options.mayOmit === true ? omitForRows(content, size, folded) : folded;
+  const lean = options.isFreePlay === true ? omitForRows(content, size, folded) : folded;
   const fit = growPods(content, size, lean, options);
   if (options.isComposed !== true || content.focus.only === undefined)
     return { ...fit, minRowsHeight: Infinity };

@@ -17,12 +17,14 @@ import { notesIndent, placeColumns, type ColumnPlace } from './node-layout.ts';
 import { layoutOneBox } from './one-box-layout.ts';
 import { insetOf, keepTiles, type Band, type Column, type Frame } from './plan.ts';
 import type { MapLayout, Note, PlacedRow, Tile } from './plan.ts';
+import { roomyHeights } from './roomy-layout.ts';
 import { placeRows } from './row-layout.ts';
 import { layoutTray } from './tray-layout.ts';
 import type { Row } from '../content/rows.ts';
 import { sectionsOf, type Section } from '../content/sections.ts';
 import { heightOfTexts, wrapFacts } from './wrap.ts';
 
+/** The visitors' line, and the air between it and whatever is below the map. */
 const visitorsHeight = 21;
 /** Empty nodes still show that they have room for pods, and the first few rows don't stretch them. */
 export const emptyRowsHeight = 84;
@@ -257,6 +259,7 @@ export function layoutMap(content: MapContent, room: Size, fit: Fit): MapLayout 
     content,
     side,
     podHeight: fit.podHeight,
+    roomyHeight: fit.roomyHeight,
     columns: ranges,
     columnOf: new Map(ranges.flatMap((column) => column.machines.map((name) => [name, column]))),
     poweredOff: new Set(content.machines.filter(({ on }) => !on).map(({ name }) => name)),
@@ -267,6 +270,11 @@ export function layoutMap(content: MapContent, room: Size, fit: Fit): MapLayout 
   const rows = withoutHiddenReserve(placed, rowsY + rowsRoom);
   const rowsHeight = bottom(rows.at(-1) ?? { y: rowsY, h: 0 }) - rowsY;
   // Tall pods aren't worth scrolling for, as when a failing system row appears.
+  if (rowsHeight > rowsRoom && fit.roomyHeight !== undefined) {
+    const lower = roomyHeights.find((each) => each < (fit.roomyHeight ?? 0));
+    return layoutMap(content, room, { ...fit, roomyHeight: lower });
+  }
+
   if (rowsHeight > rowsRoom && fit.podHeight !== undefined)
     return layoutMap(content, room, { ...fit, podHeight: undefined });
 

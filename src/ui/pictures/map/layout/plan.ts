@@ -84,10 +84,10 @@ export interface Note extends Rect {
   readonly texts: readonly Text[];
 }
 
-/** One pod, a `group` of pods that have no room to be drawn singly, or those `waiting` for a node. */
+/** One pod, which is `roomy` if it shows what is in it, a `group` of pods that have no room to be drawn singly, or those `waiting` for a node. */
 export interface PodMark extends Rect {
   readonly id: string;
-  readonly form: 'card' | 'named' | 'plain' | 'group' | 'waiting';
+  readonly form: 'card' | 'roomy' | 'named' | 'plain' | 'group' | 'waiting';
   readonly pods: readonly [PodRecord, ...PodRecord[]];
   readonly row: Row;
   /** As much of the name as fits. */

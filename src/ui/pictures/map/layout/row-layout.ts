@@ -4,6 +4,7 @@ import type { PodRecord } from '#scene/record/records.ts';
 import { quote, type Fact } from '#scene/draw/map/layer.ts';
 import {
   bottomOfAll,
+  inOneStyle,
   omitsContainers,
   placeCards,
   placeClosedCell,
@@ -16,7 +17,17 @@ import {
 } from './cell-layout.ts';
 import type { Area } from './cell-layout.ts';
 import type { MapContent } from '../content/content.ts';
-import { bottom, bottomOf, midX, midY, overlap, right, rightOf, rounded } from './geometry.ts';
+import {
+  bottom,
+  bottomOf,
+  midX,
+  midY,
+  overlap,
+  right,
+  rightOf,
+  rounded,
+  topOf,
+} from './geometry.ts';
 import type { Line, Rect } from './geometry.ts';
 import { belowHeight, handleHeight, indentOf, placeClosedLabel } from './label-layout.ts';
 import { placeHandle, placeLabel, type Handle } from './label-layout.ts';
@@ -24,6 +35,7 @@ import type { Column, Note, PlacedLine, PlacedRow, PodMark } from './plan.ts';
 import { placeStatus } from '../row-status.ts';
 import { canOpen, type Row } from '../content/rows.ts';
 import type { Section } from '../content/sections.ts';
+import { heightOfTiers, placeRoomy, roomyShapeOf, type RoomyShape } from './roomy-layout.ts';
 import { tiersOf, type Tier } from './tiers.ts';
 import { heightOfTexts, lineHeight, measure, wrapFacts } from './wrap.ts';
 import { append } from '#lib/collections.ts';
@@ -35,6 +47,7 @@ export interface RowContext {
   readonly columnOf: ReadonlyMap<string, Column>;
   readonly side: number;
   readonly podHeight: number | undefined;
+  readonly roomyHeight: number | undefined;
   readonly poweredOff: ReadonlySet<string>;
   readonly inTray: ReadonlySet<PodRecord>;
 }
@@ -44,6 +57,8 @@ const foldedHeight = 26;
 const headerHeight = 34;
 const squareHeight = 16;
 const tierGap = 6;
+/** Between a roomy pod and its Service's line. */
+const roomyAir = 6;
 /** A closed row, with or without a Service. */
 export const usualRowHeight = 32;
 /** Likewise with two lines of pods. */
@@ -79,11 +94,12 @@ function noteOf(
 
 // ------------------------------------------------------------ Services
 
-/** From the line up to the pod. It goes around whatever is below the pod. */
+/** From the line to the pod. It goes around whatever is between them. */
 function stubOf(mark: PodMark, y: number, others: readonly Rect[]): Line {
   const x = midX(mark);
-  const isCovered = others.some((each) => each.y > mark.y && each.x < x + 3 && right(each) > x - 3);
-  if (!isCovered) return [{ x, y }, bottomOf(mark)];
+  const isBetween = (each: Rect) => (each.y - mark.y) * (y - each.y) > 0;
+  const isCovered = others.some((each) => isBetween(each) && each.x < x + 3 && right(each) > x - 3);
+  if (!isCovered) return [{ x, y }, mark.y > y ? topOf(mark) : bottomOf(mark)];
 
   const [aside, turnY] = [right(mark) + 3, mark.y + podHeight / 2];
   return [
@@ -149,7 +165,7 @@ function placeLines(
 
 // ------------------------------------------------------------ rows
 
-function placeClosedRow(
+function placePlainRow(
   row: Row,
   prefix: string,
   y: number,
@@ -184,7 +200,10 @@ function placeClosedRow(
   const labelY = y + growth / 2;
   const { label, handle, marks: waiting, count } = placeClosedLabel(row, prefix, labelY, context);
 
-  const marks = cells.flatMap((cell) => cell.marks);
+  const marks = inOneStyle(
+    row,
+    cells.flatMap((cell) => cell.marks),
+  );
   const timers = cells.flatMap((cell) => cell.timers);
   const hasFacts = row.lines.some(
     ({ services }) => content.details?.services[services[0].id]?.length,
@@ -227,6 +246,61 @@ function placeClosedRow(
     timers,
     notes: [...facts, ...status],
   };
+}
+
+/** Its Services' lines run below the first tier of pods, so that they stay close to them while the others are empty. */
+function placeRoomyRow(
+  row: Row,
+  prefix: string,
+  y: number,
+  shape: RoomyShape,
+  context: RowContext,
+): PlacedRow {
+  const podsIn = byColumn(row.pods, context);
+  const place = (top: number, from: number, to?: number) =>
+    context.columns.flatMap((column) =>
+      placeRoomy(row, podsIn(column).slice(from, to), areaOf(column, top), shape),
+    );
+
+  const { label, handle, marks: waiting } = placeClosedLabel(row, prefix, y + 7, context);
+  const linesTo = (marks: readonly PodMark[]) =>
+    placeLines(
+      row,
+      { marks, timers: [], notes: [] },
+      bottom(label) + belowHeight,
+      y + shape.h + roomyAir,
+      context,
+      handle,
+    );
+
+  // A row without a Service keeps the room for one.
+  const restY = Math.max(linesTo([]).end, y + shape.h + roomyAir + 10) + roomyAir - 1;
+  const marks = [...place(y, 0, shape.perTier), ...place(restY, shape.perTier)];
+  const { lines, facts } = linesTo(marks);
+  const h = restY - y + heightOfTiers(shape.tiers - 1, shape);
+
+  return { row, y, h, label, marks: [...waiting, ...marks], lines, timers: [], notes: facts };
+}
+
+function placeClosedRow(
+  row: Row,
+  prefix: string,
+  y: number,
+  isLast: boolean,
+  context: RowContext,
+): PlacedRow {
+  const { columns, poweredOff } = context;
+  const workers = columns.filter(({ machines }) => !poweredOff.has(machines[0]));
+  const widths = columns.map((column) => (column.kind === 'shared' ? 0 : areaOf(column, y).w));
+  const shape = roomyShapeOf(row, widths, workers.length, context.roomyHeight);
+  if (shape === undefined) return placePlainRow(row, prefix, y, isLast, context);
+
+  const roomy = placeRoomyRow(row, prefix, y, shape, context);
+  if (roomy.marks.every((mark) => bottom(mark) <= bottom(roomy))) return roomy;
+
+  // More pods have come to one node than the row has kept places for. The rows below it stay still.
+  const plain = placePlainRow(row, prefix, y, true, context);
+  return { ...plain, h: Math.max(plain.h, roomy.h) };
 }
 
 /** The first fact is only as wide as its words, which leaves room beside it. */

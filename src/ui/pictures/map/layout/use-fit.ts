@@ -1,10 +1,11 @@
-// Decides when the map may fold, unfold or change its size: for a click, a new row, an Undo or another
+// Decides when the map may fold, unfold or change its size: for a click, an input, an Undo or another
 // window size. Pods that come and go never do that.
 import { useMemo, useState } from 'react';
 import { shallow } from 'zustand/shallow';
 import type { Size } from '../../../design/size.ts';
 import { isSystem } from '../../../store/mirror/system-pods.ts';
-import { useFocus, useLesson, usePage, useScene, useStory } from '../../../store/hooks/use-page.ts';
+import { useActivity, useFocus, useLesson } from '../../../store/hooks/use-page.ts';
+import { usePage, useScene, useStory } from '../../../store/hooks/use-page.ts';
 import type { MapContent } from '../content/content.ts';
 import { chooseFit, roomIn, sideOf } from './fit.ts';
 import { layoutMap } from './layout.ts';
@@ -31,6 +32,10 @@ function countWorkloads({ rows }: MapContent, isComposed: boolean): number {
     .reduce((sum, more) => sum + 1 + more, 0);
 }
 
+/** After a scale-down, the pods that are leaving still need their places. */
+const hasNoExtraPods = ({ rows }: MapContent): boolean =>
+  rows.every(({ pods, desired = Infinity }) => pods.length <= desired);
+
 /** `size` is in CSS pixels, and `scale` is the user's own magnification. */
 export function useLayoutFor(content: MapContent, size: Size, scale: number): MapLayout {
   const epoch = useScene((scene) => scene.epoch);
@@ -40,16 +45,20 @@ export function useLayoutFor(content: MapContent, size: Size, scale: number): Ma
   const isComposed = useLesson(
     ({ phase, lesson }) => phase !== 'list' && (lesson?.task ?? lesson?.incident) === undefined,
   );
+  const input = useActivity(({ entries }) => entries.at(-1)?.root);
   const { captureWheel } = usePage().can;
-  const mayOmit = useLesson(({ phase }) => phase === 'list') && captureWheel;
-  const options = { scale, needsControlPlane, isComposed, mayOmit };
+  const isFreePlay = useLesson(({ phase }) => phase === 'list') && captureWheel;
+  const options = { scale, needsControlPlane, isComposed, isFreePlay };
 
   const { machines, focus } = content;
   const pane = [size.width, size.height, scale, sideOf(content, size.width)];
+  const workersOff = machines.filter(({ role, on }) => role === 'worker' && !on);
   const occasion = {
     picture: [...pane, epoch, machines.length, focus.only, isComposed].join(' '),
     view: viewOf(content),
-    count: countWorkloads(content, isComposed),
+    // Roomy pods keep places for the pods of one lost node, and not of more.
+    count: countWorkloads(content, isComposed) + Math.max(0, workersOff.length - 1),
+    input,
     needsControlPlane,
   };
   const [held, setHeld] = useState(() => ({ ...occasion, fit: chooseFit(content, size, options) }));
@@ -58,9 +67,12 @@ export function useLayoutFor(content: MapContent, size: Size, scale: number): Ma
   // A step may show a moment with fewer rows, which is no reason to unfold.
   const startsOver = held.picture !== occasion.picture || (isOtherView && !isStepping);
   const needsRoom = occasion.count > held.count || held.needsControlPlane !== needsControlPlane;
-  if (startsOver || isOtherView || (needsRoom && !isHeldStill)) {
+  // Only an input gives room back. The pods would otherwise grow and shrink with an autoscaler.
+  const isNewInput = isFreePlay && !isStepping && held.input !== input;
+  const mayGrow = isNewInput && occasion.count < held.count && hasNoExtraPods(content);
+  if (startsOver || isOtherView || ((needsRoom || mayGrow) && !isHeldStill)) {
     const current = startsOver ? undefined : held.fit;
-    const fit = chooseFit(content, size, { ...options, current });
+    const fit = chooseFit(content, size, { ...options, current, mayGrow });
     const isSame = shallow(fit, startsOver ? held.fit : { ...held.fit, top: fit.top });
     setHeld({ ...occasion, fit: isSame ? held.fit : fit });
   }

@@ -1,4 +1,4 @@
-// A pod in its row: as a card, by name or as a square. Many pods are one bar.
+// A pod in its row: as a card, roomy, by name or as a square. Many pods are one bar.
 import { memo } from 'react';
 import { Check, X } from 'lucide-react';
 import { selects } from '#scene/judge/diagnosis/impact.ts';
@@ -14,6 +14,7 @@ import { styleOf, type Rect } from '../layout/geometry.ts';
 import { useIsOnWay } from '../light.ts';
 import { useElementLight } from '../map-context.ts';
 import type { PodMark } from '../layout/plan.ts';
+import { RoomyFace } from './RoomyFace.tsx';
 import { Texts } from './Texts.tsx';
 import { headings, notes, podWords } from '../texts.ts';
 import { measure } from '../layout/wrap.ts';
@@ -81,12 +82,15 @@ export const Pod = memo(function Pod(props: PodProps) {
       data-light={light}
       data-chosen={selected === pod.id || isOfSelected || isOnWay}
       // A pod that slid aside for a new one would pass under it.
-      data-travels={w >= 12 && (form === 'card' || look === 'pending' || look === 'creating')}
+      data-travels={
+        w >= 12 &&
+        (form === 'card' || form === 'roomy' || look === 'pending' || look === 'creating')
+      }
       style={{ width: w, height: h, transform: `translate(${x}px, ${y}px)`, ...colored(color) }}
       title={isOld ? `${label} (${say(notes.old())})` : label}
       aria-label={[label, ...facts].join('. ')}
     >
-      <Face {...props} hasIcon={hasIcon} />
+      {form === 'roomy' ? <RoomyFace {...props} /> : <Face {...props} hasIcon={hasIcon} />}
     </button>
   );
 });
