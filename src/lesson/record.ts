@@ -231,7 +231,9 @@ function actionOf(
     case 'thaw':
       return { [command.do]: `${command.machine}/${command.process}` };
     case 'traffic':
-      return { traffic: { target: command.target, rate: command.ratePerSecond } };
+      return command.keepAlive
+        ? undefined
+        : { traffic: { target: command.target, rate: command.ratePerSecond } };
     case 'fault':
       return command.rule.kind === 'cut' && command.rule.to[0] === '*'
         ? { isolate: command.rule.from[0] }

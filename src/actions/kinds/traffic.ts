@@ -31,17 +31,21 @@ const schema = v.strictObject({
   ratePerSecond: v.pipe(v.number(), v.minValue(0), v.maxValue(1000)),
   /** For a server that doesn't speak HTTP. A request only has to connect. */
   protocol: v.exactOptional(v.literal('tcp')),
+  /** HTTP requests reuse an open connection. Otherwise each one opens its own. */
+  keepAlive: v.exactOptional(v.literal(true)),
 });
 
 /** The scene also uses these for visitors that weren't started by an action. */
 export const trafficTexts = defineTexts('input', {
   'stop-traffic': 'You stopped the traffic.',
   traffic: 'You started sending {{rate, request|requests}} per second to {{target}}.',
+  'kept-traffic':
+    'You started sending {{rate, request|requests}} per second to {{target}}, keeping connections open.',
 });
 
 export const traffic: ActionKind<typeof schema> = {
   schema,
-  apply(world, { name, target, ratePerSecond, protocol, entrance }) {
+  apply(world, { name, target, ratePerSecond, protocol, entrance, keepAlive }) {
     const machine =
       world.machines.find((each) => each.name === 'traffic') ?? world.machine('laptop');
     const process = `traffic/${name}`;
@@ -51,15 +55,18 @@ export const traffic: ActionKind<typeof schema> = {
     const args = [`--name=${name}`, `--target=${target}`, `--rate=${ratePerSecond}`];
     if (protocol !== undefined) args.push(`--protocol=${protocol}`);
     if (entrance !== undefined) args.push(`--entrance=${JSON.stringify(entrance)}`);
+    if (keepAlive) args.push('--keep-alive');
     if (ratePerSecond > 0)
       world.spawn(machine.name, { program: 'traffic', name: process, args, privileged: true });
   },
-  describe({ name, target, ratePerSecond }) {
+  describe({ name, target, ratePerSecond, keepAlive }) {
     if (ratePerSecond === 0)
       return { level: 'info', sentence: withDetails(trafficTexts['stop-traffic'](), { name }) };
+
+    const text = trafficTexts[keepAlive ? 'kept-traffic' : 'traffic'];
     return {
       level: 'info',
-      sentence: withDetails(trafficTexts.traffic({ target, rate: ratePerSecond }), { name }),
+      sentence: withDetails(text({ target, rate: ratePerSecond }), { name }),
     };
   },
 };

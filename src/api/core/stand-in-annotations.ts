@@ -93,6 +93,7 @@ export const standInAnnotations = {
   fails: share,
   calls,
   'on-failed-call': failOrIgnore,
+  'keep-alive': durationMsOr('forever'),
   'deep-checks': paths,
 } as const;
 

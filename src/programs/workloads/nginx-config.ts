@@ -172,9 +172,16 @@ function allDirectives(block: readonly Directive[]): readonly Directive[] {
   ]);
 }
 
+export const setsConnectionHeader = ({ name, args }: Directive): boolean =>
+  name === 'proxy_set_header' && args[0]?.toLowerCase() === 'connection';
+
 /** The directives that would change a real server's responses, but not ours. */
 export function findIgnored(http: readonly Directive[]): readonly string[] {
-  const names = allDirectives(http).flatMap(({ name, args }) => {
+  const all = allDirectives(http);
+  const hasKeepalive = named(all, 'keepalive').length > 0;
+  const names = all.flatMap((directive) => {
+    const { name, args } = directive;
+    if (hasKeepalive && setsConnectionHeader(directive)) return [];
     if (name === 'location' && args[0]?.startsWith('~')) return 'location ~';
     return isIgnored(name) ? name : [];
   });

@@ -84,13 +84,10 @@ export const holdsData = (name: string): boolean =>
   /^(map|types|geo|split_clients|charset_map|geoip2|match)$|_by_lua_block$/.test(name);
 
 const obeyed = words(
-  'server listen server_name location root index try_files return proxy_pass upstream',
+  'server listen server_name location root index try_files return proxy_pass upstream keepalive',
 );
 
-/**
- * These tune speed, logs or types, so ignoring them changes no status and no body. An upstream's
- * `keepalive` isn't among them, because a connection that is kept stays with one pod.
- */
+/** These tune speed, logs or types, so they change no status and no body. */
 const harmless =
   /^(sendfile|tcp_|keepalive_|gzip|types|default_type|charset|server_tokens|log_|access_log|error_log|open_file_|proxy_(http_version|buffer))|_(temp_path|hash_\w+)$/;
 

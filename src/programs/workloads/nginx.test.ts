@@ -49,6 +49,14 @@ it.each([
 it.each([
   ['server {\n listen 80\n}', `unexpected "}" in ${file}:3`],
   ['server {\n retrun 200;\n}', `unknown directive "retrun" in ${file}:2`],
+  ...[
+    ['keepalive x;', 'invalid value "x" in "keepalive" directive'],
+    ['keepalive 1; keepalive_requests x;', '"keepalive_requests" directive invalid number'],
+    ['keepalive 1; keepalive_timeout x;', '"keepalive_timeout" directive invalid value'],
+  ].map(([limits, error]) => [
+    `upstream u { server localhost; ${limits} } server { location / { proxy_pass http://u; } }`,
+    `${error} in ${file}:1`,
+  ]),
   ['server {', 'unexpected end of file'],
   ['server { location / { proxy_pass http://nowhere; } }', 'host not found in upstream "nowhere"'],
 ])('refuses %j', (config, expected) =>

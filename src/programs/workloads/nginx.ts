@@ -1,5 +1,5 @@
 // nginx as in its official image. It honors the directives listen, server_name, location, root,
-// index, try_files, return, proxy_pass and upstream, and reports the others that it ignores.
+// index, try_files, return, proxy_pass, upstream and keepalive, and reports those that it ignores.
 import { lacksChown } from '#api/core/capabilities.ts';
 import { notSimulated } from '#lib/not-simulated.ts';
 import { formatTime } from '#lib/time.ts';
@@ -13,6 +13,7 @@ import { DiskFull } from '#kernel/machine/disk-full.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { DnsError, resolve } from '#wire/dns/dns-resolver.ts';
+import { ConnectionPool, type PoolLimits } from '#wire/http/connection-pool.ts';
 import { HttpClient } from '#wire/http/http-client.ts';
 import { formatReason } from '#wire/http/http-text.ts';
 import {
@@ -25,6 +26,7 @@ import {
   NginxError,
   readHttpBlock,
 } from './nginx-config.ts';
+import { asksToKeep, readPoolLimits } from './nginx-keepalive.ts';
 import { findServerError, traceCall } from './traced-call.ts';
 import { documentRoot, mainFile, officialEntryPoint, welcome } from '#images/nginx-files.ts';
 
@@ -40,7 +42,15 @@ const maxLogLength = 100_000;
 interface Config {
   readonly http: readonly Directive[];
   /** The host of each proxy_pass -> its servers. Like nginx, we resolve them only once. */
-  readonly upstreams: readonly (readonly [name: string, servers: readonly UpstreamServer[]])[];
+  readonly upstreams: readonly Upstream[];
+}
+
+type Upstream = readonly [name: string, servers: readonly UpstreamServer[], limits?: PoolLimits];
+
+/** A configuration in use, with a pool for each upstream that has `keepalive`. */
+interface Worker {
+  readonly config: Config;
+  readonly pools: ReadonlyMap<string, ConnectionPool>;
 }
 
 interface UpstreamServer {
@@ -110,7 +120,7 @@ const splitTarget = (url = '') => /^http:\/\/([^/$]+)(\/[^$]*)?/.exec(url)?.slic
 function* loadConfig(host: Host, file: string): Task<Config> {
   const http = readHttpBlock(host.disk, file);
   const locations = named(http, 'server').flatMap(({ block }) => named(block, 'location'));
-  const upstreams: [string, UpstreamServer[]][] = [];
+  const upstreams: Upstream[] = [];
   for (const name of new Set(
     locations.flatMap(({ block }) => splitTarget(named(block, 'proxy_pass')[0]?.args[0])[0] ?? []),
   )) {
@@ -135,7 +145,8 @@ function* loadConfig(host: Host, file: string): Task<Config> {
       }
     }
 
-    upstreams.push([name, servers]);
+    const limits = readPoolLimits(group?.block ?? []);
+    upstreams.push(limits === undefined ? [name, servers] : [name, servers, limits]);
   }
 
   return { http, upstreams };
@@ -190,23 +201,33 @@ function isHandedOver({ env, user }: Host, path: string): boolean {
   );
 }
 
+function startWorker(host: Host, config: Config): Worker {
+  const pools = new Map<string, ConnectionPool>();
+  for (const [name, , limits] of config.upstreams)
+    if (limits !== undefined) pools.set(name, new ConnectionPool(host, limits));
+  return { config, pools };
+}
+
 function serve(host: Host, config: Config): Task<number> {
   host.usage.memoryBytes = 6 * 1024 * 1024;
   host.output.write('/docker-entrypoint.sh: Configuration complete; ready for start up\n');
 
   const log = openAccessLog(host);
   let turn = 0;
+  let worker = startWorker(host, config);
+  const currentWorker = (): Worker => {
+    const latest = (host.disk.read(reloadFile) as Config | undefined) ?? config;
+    if (latest === worker.config) return worker;
+
+    for (const pool of worker.pools.values()) pool.close();
+    worker = startWorker(host, latest);
+    return worker;
+  };
+
   return serveApp(
     host,
     findAddresses(config.http),
-    (request, _remote, port) =>
-      answer(
-        host,
-        (host.disk.read(reloadFile) as Config | undefined) ?? config,
-        request,
-        port,
-        turn++,
-      ),
+    (request, _remote, port) => answer(host, currentWorker(), request, port, turn++),
     (request, response, remote) => log(accessLine(host, request, response, remote)),
   );
 }
@@ -252,7 +273,7 @@ function respond(
 
 function answer(
   host: Host,
-  { http, upstreams }: Config,
+  { config: { http, upstreams }, pools }: Worker,
   request: HttpRequest,
   port: number,
   turn: number,
@@ -276,14 +297,16 @@ function answer(
   }
 
   if (setting('proxy_pass') !== undefined) {
-    const [target, prefix] = splitTarget(setting('proxy_pass')?.[0]);
+    const [target = '', prefix] = splitTarget(setting('proxy_pass')?.[0]);
     const servers = upstreams.find(([name]) => name === target)?.[1] ?? [];
     const path =
       prefix === undefined
         ? request.path
         : prefix + request.path.slice(location?.args.at(-1)?.length);
 
-    return proxy(host, servers[turn % servers.length], { ...request, path });
+    const isKept = pools.has(target) && asksToKeep([location?.block ?? [], server, http]);
+    const pool = isKept ? pools.get(target) : undefined;
+    return proxy(host, pool, servers[turn % servers.length], { ...request, path });
   }
 
   if (request.method !== 'GET' && request.method !== 'HEAD') return respond(host, 405);
@@ -309,6 +332,7 @@ function answer(
 
 function* proxy(
   host: Host,
+  pool: ConnectionPool | undefined,
   server: UpstreamServer | undefined,
   request: HttpRequest,
 ): Task<HttpResponse> {
@@ -317,24 +341,21 @@ function* proxy(
   const hops = Number(request.headers['max-forwards'] ?? 20);
   if (server === undefined || !(hops > 0)) return respond(host, 502);
 
-  const client = new HttpClient(host, `${server.ip}:${server.port}`, {
-    family: 'data',
-    timeoutMs: 60_000,
-    dialTimeoutMs: 60_000,
-  });
+  const address = `${server.ip}:${server.port}`;
+  const headers = { ...request.headers, 'max-forwards': `${Math.min(hops, 20) - 1}` };
+  const passed = { ...request, headers };
+  const open = () =>
+    new HttpClient(host, address, { family: 'data', timeoutMs: 60_000, dialTimeoutMs: 60_000 });
 
+  let single: HttpClient | undefined;
   try {
-    const call = client.call({
-      ...request,
-      headers: { ...request.headers, 'max-forwards': `${Math.min(hops, 20) - 1}` },
-    });
-
+    const call = pool ? pool.call(address, passed, open) : (single = open()).call(passed);
     return yield* traceCall(host, server, call, findServerError);
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
     return respond(host, error.code === 'ETIMEDOUT' ? 504 : 502);
   } finally {
-    client.close();
+    single?.close();
   }
 }
 

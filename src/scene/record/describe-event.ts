@@ -288,7 +288,10 @@ function describeClientEvent(data: TracedEvent, machine: string): Sentence | und
     case 'kubectl.request':
       return kubectlTexts.request({ verb: data.verb, path: data.path.replace(/\?.*$/, '') });
     case 'traffic.started':
-      return trafficTexts.traffic({ target: data.target, rate: data.ratePerSecond });
+      return trafficTexts[data.keepAlive ? 'kept-traffic' : 'traffic']({
+        target: data.target,
+        rate: data.ratePerSecond,
+      });
     default:
       return undefined;
   }

@@ -196,6 +196,20 @@ export interface WireRecord {
   readonly identity: string;
 }
 
+/** A connection that an application keeps open. It lasts for as long as the client's end does. */
+export interface ConnectionRecord extends Pick<WireRecord, 'from' | 'to'> {
+  readonly table: 'connection';
+  /** `connection:<number>` */
+  readonly id: string;
+  /** The client's IP address, the `ip:port` that it dialed, and the one that it reached. */
+  readonly source: string;
+  readonly remote: string;
+  readonly target: string;
+  readonly sinceMs: number;
+  /** Since when the client has waited for an answer, if the server can't be reached. */
+  readonly stuckSinceMs: number | undefined;
+}
+
 /** A network fault that is in effect. */
 export interface FaultRecord {
   readonly table: 'fault';
@@ -217,6 +231,7 @@ export interface TrafficRecord {
   readonly name: string;
   readonly target: string;
   readonly entrance?: Entrance;
+  readonly keepAlive?: true;
   readonly ratePerSecond: number;
   /** One entry per virtual second for the last two minutes. */
   readonly seconds: readonly {
@@ -276,6 +291,7 @@ export type SceneRecord =
   | PodRecord
   | ObjectRecord
   | WireRecord
+  | ConnectionRecord
   | FaultRecord
   | TrafficRecord
   | WaitRecord

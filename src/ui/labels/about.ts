@@ -162,6 +162,7 @@ export const aboutLabels = defineTexts('about:', {
   'tell.fails': 'Failing requests',
   'tell.calls': 'Calls',
   'tell.on-failed-call': 'On a failed call',
+  'tell.keep-alive': 'Keeps a connection for',
   'tell.deep-checks': 'Probes that check dependencies',
   'tell.example': 'e.g. {{example}}',
   'tell.invalid': 'Enter a value such as {{example}}.',

@@ -220,6 +220,7 @@ export const uiLabels = defineTexts('ui:', {
   'traffic.rate': 'Requests per second',
   'traffic.start': 'Send visitors',
   'traffic.stop': 'Stop visitors',
+  'traffic.keepAlive': 'Keep connections open',
   'traffic.needsService':
     "Visitors reach pods through a Service, and you don't have one yet. This command creates one:",
   'traffic.perSecond': '{{rate}} req/s',

@@ -25,6 +25,7 @@ export type TrafficEvent =
       readonly target: string;
       readonly ratePerSecond: number;
       readonly entrance?: Entrance;
+      readonly keepAlive?: true;
     }
   | {
       readonly type: 'traffic.failed';

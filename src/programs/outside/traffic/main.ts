@@ -1,13 +1,14 @@
 // A client outside the cluster that sends requests to a Service at a fixed rate and counts the
 // results. Flags: --name=N --target=web.default[:80]|ip:port --rate=R, --entrance=JSON to come in by
-// the app's front door, and --protocol=tcp if a connection is enough.
+// the app's front door, --protocol=tcp if a connection is enough, and --keep-alive to reuse connections.
 import { definedFields } from '#lib/defined-fields.ts';
 import { parseAddress } from '#wire/address.ts';
 import { parseFlags } from '#client/flags.ts';
 import type { PrivilegedHost, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
-import { HttpClient } from '#wire/http/http-client.ts';
+import { ConnectionPool, keepAll } from '#wire/http/connection-pool.ts';
+import { HttpClient, type RequestCall } from '#wire/http/http-client.ts';
 import { Edge, type Directory } from './edge.ts';
 import {
   fromController,
@@ -24,6 +25,8 @@ interface Client {
   readonly target: string;
   readonly onlyConnects: boolean;
   readonly entrance: Entrance | undefined;
+  /** Without one, each request opens its own connection. */
+  readonly pool: ConnectionPool | undefined;
 }
 
 interface Tally {
@@ -44,11 +47,13 @@ export const createTraffic = (directory: Directory): Program => ({
     const written = flags.get('entrance');
     const entrance = written === undefined ? undefined : (JSON.parse(written) as Entrance);
     const edge = new Edge(host, directory, entrance?.through);
+    const keepAlive = args.includes('--keep-alive') || undefined;
     const client: Client = {
       name,
       target,
       onlyConnects: flags.get('protocol') === 'tcp',
       entrance,
+      pool: keepAlive && new ConnectionPool(host, keepAll),
     };
     edge.watchNewNodes();
     host.trace.emit<TrafficEvent>({
@@ -56,7 +61,7 @@ export const createTraffic = (directory: Directory): Program => ({
       name,
       target,
       ratePerSecond: rate,
-      ...definedFields({ entrance }),
+      ...definedFields({ entrance, keepAlive }),
     });
 
     let tally: Tally = { ok: 0, failed: 0, totalMs: 0 };
@@ -114,39 +119,48 @@ function* request(
   host.trace.report<AnswerReport>({ type: 'traffic.answered', name, sentMs, code });
 }
 
+/** The address for a new connection. Throws NetworkError if there is none. */
+function routeConnection(edge: Edge, { target, entrance }: Client): string {
+  const { host: where, port = 80 } = parseAddress(target);
+  const way = entrance ? edge.routeToEntrance(entrance.port) : edge.routeInside(where, port);
+  if ('error' in way) throw new NetworkError('EHOSTUNREACH', way.error);
+  return way.address;
+}
+
 /** A connection that is all that the client wants counts as status 200. */
 function* tryOnce(
   host: PrivilegedHost,
   edge: Edge,
   client: Client,
 ): Task<{ readonly status: number } | { readonly error: string }> {
-  const { target, entrance, onlyConnects } = client;
-  const { host: where, port = 80 } = parseAddress(target);
-  const way = entrance ? edge.routeToEntrance(entrance.port) : edge.routeInside(where, port);
-  if ('error' in way) return way;
-
-  const { address } = way;
+  const { entrance, onlyConnects, pool } = client;
   const route = entrance?.route;
   const serverName = route?.host ?? entrance?.through ?? '';
-  const http = new HttpClient(host, address, {
-    // Visitors accept any certificate, because no public authority exists here.
-    ...(route?.tls && { tls: {}, serverName }),
-    family: 'data',
-    timeoutMs: requestTimeoutMs,
-    dialTimeoutMs: requestTimeoutMs,
-  });
+  const open = () =>
+    new HttpClient(host, routeConnection(edge, client), {
+      // Visitors accept any certificate, because no public authority exists here.
+      ...(route?.tls && { tls: {}, serverName }),
+      family: 'data',
+      timeoutMs: requestTimeoutMs,
+      dialTimeoutMs: requestTimeoutMs,
+    });
 
+  let single: HttpClient | undefined;
   try {
     if (onlyConnects) {
+      const address = routeConnection(edge, client);
       (yield* host.network.dial(address, { family: 'data', timeoutMs: requestTimeoutMs })).close();
       return { status: 200 };
     }
 
-    const { status, headers } = yield* http.call({
+    const page: RequestCall = {
       method: 'GET',
       path: route?.path ?? '/',
       headers: { 'user-agent': 'traffic', ...(route && { host: serverName, via: '1.1 edge' }) },
-    });
+    };
+    const scheme = route?.tls ? 'https' : 'http';
+    const call = pool ? pool.call(scheme, page, open) : (single = open()).call(page);
+    const { status, headers } = yield* call;
     if (status >= 500) return { error: `HTTP status ${status}` };
 
     // A proxy adds `Via` to what it has forwarded. Any other response is the controller's own.
@@ -160,6 +174,6 @@ function* tryOnce(
     if (!(error instanceof NetworkError)) throw error;
     return { error: error.message };
   } finally {
-    http.close();
+    single?.close();
   }
 }

@@ -5,12 +5,13 @@ import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { resolve } from '#wire/dns/dns-resolver.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http/http.ts';
+import { ConnectionPool, keepAll } from '#wire/http/connection-pool.ts';
 import { HttpClient } from '#wire/http/http-client.ts';
 
 const timeoutMs = 3000;
 /**
- * An idle connection is reused for this long. After that, a new connection can reach other replicas
- * and is subject to new policies.
+ * Without `keep-alive`, an address and its connection are reused for this long. After that, a new
+ * connection can reach other replicas and is subject to new policies.
  */
 const reuseMs = 1000;
 const connected: HttpResponse = { status: 200, headers: {} };
@@ -25,6 +26,7 @@ export class Callee {
   readonly #process: Host;
   /** As in HTTP/1.1, a connection carries one call at a time, so a slow replica gets fewer calls. */
   #idle: Link[] = [];
+  readonly #pool: ConnectionPool | undefined;
   /** Undefined until the server has responded to a request or closed the connection on one. */
   #speaksHttp: boolean | undefined;
 
@@ -32,37 +34,42 @@ export class Callee {
     process: Host,
     readonly host: string,
     readonly port: number,
+    keepAliveMs?: number,
   ) {
     this.#process = process;
+    if (keepAliveMs !== undefined)
+      this.#pool = new ConnectionPool(process, { ...keepAll, maxAgeMs: keepAliveMs });
   }
 
   /** Throws NetworkError or DnsError. */
   *call(headers: HttpRequest['headers']): Task<HttpResponse> {
+    const request: HttpRequest = {
+      method: 'GET',
+      path: '/',
+      query: [],
+      headers: { ...headers, host: this.host },
+    };
+
+    if (this.#pool !== undefined && this.#speaksHttp !== false) {
+      const call = this.#pool.call(this.host, request, () => this.#openClient());
+      const response = yield* this.#tryHttp(call);
+      if (response !== undefined) return response;
+    }
+
     this.#idle = this.#idle.filter(({ untilMs }) => untilMs > this.#process.clock.nowMs());
 
     const link = this.#idle.shift() ?? (yield* this.#openLink());
     try {
-      return yield* this.#callOver(link, headers);
+      return yield* this.#callOver(link, request);
     } finally {
       this.#idle.push(link);
     }
   }
 
-  *#callOver({ address, client }: Link, headers: HttpRequest['headers']): Task<HttpResponse> {
+  *#callOver({ address, client }: Link, request: HttpRequest): Task<HttpResponse> {
     if (this.#speaksHttp !== false) {
-      try {
-        const response = yield* client.call({
-          method: 'GET',
-          path: '/',
-          query: [],
-          headers: { ...headers, host: this.host },
-        });
-        this.#speaksHttp = true;
-        return response;
-      } catch (error) {
-        const hasHungUp = error instanceof NetworkError && error.message === 'EOF';
-        if (!hasHungUp || this.#speaksHttp === true) throw error;
-      }
+      const response = yield* this.#tryHttp(client.call(request));
+      if (response !== undefined) return response;
     }
 
     (yield* this.#process.network.dial(address, { family: 'data', timeoutMs })).close();
@@ -70,16 +77,41 @@ export class Callee {
     return connected;
   }
 
-  *#openLink(): Task<Link> {
-    const { clock, tasks, random } = this.#process;
-    const addresses = yield* resolve(this.#process, this.host);
+  /** Undefined if the server hangs up, and has never answered a request. */
+  *#tryHttp(call: Task<HttpResponse>): Task<HttpResponse | undefined> {
+    try {
+      const response = yield* call;
+      this.#speaksHttp = true;
+      return response;
+    } catch (error) {
+      const hasHungUp = error instanceof NetworkError && error.message === 'EOF';
+      if (!hasHungUp || this.#speaksHttp === true) throw error;
+      return undefined;
+    }
+  }
 
-    const address = `${addresses[random.below(addresses.length)]}:${this.port}`;
-    const client = new HttpClient(this.#process, address, {
+  *#chooseAddress(): Task<string> {
+    const addresses = yield* resolve(this.#process, this.host);
+    return `${addresses[this.#process.random.below(addresses.length)]}:${this.port}`;
+  }
+
+  #clientFor(address: string): HttpClient {
+    return new HttpClient(this.#process, address, {
       family: 'data',
       timeoutMs,
       dialTimeoutMs: timeoutMs,
     });
+  }
+
+  *#openClient(): Task<HttpClient> {
+    return this.#clientFor(yield* this.#chooseAddress());
+  }
+
+  *#openLink(): Task<Link> {
+    const { clock, tasks } = this.#process;
+    const address = yield* this.#chooseAddress();
+
+    const client = this.#clientFor(address);
     tasks.spawn('close link', this.#closeAfterLastCall(client));
     return { address, client, untilMs: clock.nowMs() + reuseMs };
   }

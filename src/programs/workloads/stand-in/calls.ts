@@ -1,6 +1,6 @@
 // The calls that a stand-in makes for a visitor's request (decision 15).
 import { findNamedHosts, type NamedHost, type Setting } from '#api/core/named-hosts.ts';
-import type { DeclaredCall } from '#api/core/stand-in-annotations.ts';
+import type { DeclaredCall, StandInBehavior } from '#api/core/stand-in-annotations.ts';
 import type { Service } from '#api/generated/core-v1.ts';
 import { ownPrefix } from '#images/image-facts.ts';
 import type { Host } from '#kernel/host.ts';
@@ -38,6 +38,7 @@ export class Calls {
   readonly #host: Host;
   readonly #expected: ExpectedProgram | undefined;
   readonly #declared: readonly DeclaredCall[] | undefined;
+  readonly #keepAliveMs: number | undefined;
   readonly #callees = new Map<string, Callee>();
   #plan:
     | {
@@ -51,11 +52,12 @@ export class Calls {
     host: Host,
     args: readonly string[],
     expected: ExpectedProgram | undefined,
-    declared: readonly DeclaredCall[] | undefined,
+    { calls: declared, 'keep-alive': keepAliveMs }: StandInBehavior,
   ) {
     this.#host = host;
     this.#expected = expected;
     this.#declared = declared;
+    this.#keepAliveMs = keepAliveMs;
     this.named =
       declared === undefined
         ? findNamedHosts(readSettings(host, args, expected?.configMapPaths ?? []))
@@ -134,7 +136,7 @@ export class Calls {
 
   #calleeOf({ host, port }: Target): Callee {
     const key = `${host}:${port}`;
-    const callee = this.#callees.get(key) ?? new Callee(this.#host, host, port);
+    const callee = this.#callees.get(key) ?? new Callee(this.#host, host, port, this.#keepAliveMs);
     this.#callees.set(key, callee);
     return callee;
   }

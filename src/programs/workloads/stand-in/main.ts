@@ -63,7 +63,7 @@ function* serve(
 ): Task<number> {
   const tls = standInIdentity(host);
   const ports = inferPorts(facts, args, host.env).map((each) => ({ ...each, tls }));
-  const calls = new Calls(host, args, facts.expected, behavior.calls);
+  const calls = new Calls(host, args, facts.expected, behavior);
   const processor = new Processor(host);
   traceAssumed(host, 'ports', facts.image);
   host.output.write(

@@ -1,6 +1,7 @@
 // Handles events from programs: Raft roles, leases, readiness, each process's pod, and pulled
 // images.
 import type { TraceEvent } from '#kernel/world.ts';
+import { definedFields } from '#lib/defined-fields.ts';
 import type { ClientEvent } from '#client/events.ts';
 import type { ApiserverEvent } from '#programs/control-plane/kube-apiserver/events.ts';
 import type { ContainerdEvent } from '#programs/node/containerd/events.ts';
@@ -227,13 +228,15 @@ export function reduceTraffic(context: ReducerContext, event: TraceEvent): void 
   const { name, target, ratePerSecond } = data;
   const client = { table: 'traffic', id: `traffic:${name}`, name, target, ratePerSecond } as const;
   const before = context.store.get(client.id);
-  const { seconds = [], entrance } = before?.table === 'traffic' ? before : {};
-  if (data.type === 'traffic.started')
-    return context.put({ ...client, ...(data.entrance && { entrance: data.entrance }), seconds });
+  const last = before?.table === 'traffic' ? before : undefined;
+  const { seconds = [] } = last ?? {};
+  const { entrance, keepAlive } = data.type === 'traffic.started' ? data : (last ?? {});
+  const settings = definedFields({ entrance, keepAlive });
+  if (data.type === 'traffic.started') return context.put({ ...client, ...settings, seconds });
 
   context.put({
     ...client,
-    ...(entrance && { entrance }),
+    ...settings,
     // The store's log retains hours' worth of these arrays. Unlike a spread, `concat` allocates no
     // spare capacity.
     seconds: seconds.slice(-keptSeconds + 1).concat({

@@ -30,23 +30,32 @@ export function VisitorsControl({ site }: Props) {
   const traffic = useScene((scene) => scene.traffic);
   const [chosen, setChosen] = useState<string>();
   const [nextRate, setNextRate] = useState(usualRate);
+  const [nextKeeps, setNextKeeps] = useState(false);
 
   const target = targets.find((each) => each === chosen) ?? site?.target ?? targets[0];
   if (target === undefined) return null;
 
   const running = clientOf(traffic.values(), target);
   const rate = running?.ratePerSecond ?? nextRate;
-  const send = (ratePerSecond: number) => {
+  const keeps = running === undefined ? nextKeeps : running.keepAlive === true;
+  const send = (ratePerSecond: number, keepAlive = keeps) => {
     // A lesson's own actions address the first client by this name.
     const name = traffic.size === 0 ? 'client' : target;
     const door = [site, ...sites].find((each) => each?.target === target);
     setChosen(target);
-    setTraffic(page, running ?? { name, target, ...wayInto(page, door) }, ratePerSecond);
+
+    const client = running ?? { name, target, ...wayInto(page, door) };
+    setTraffic(page, { ...client, keepAlive: keepAlive || undefined }, ratePerSecond);
   };
 
   const changeRate = (wanted: number) => {
     setNextRate(wanted);
     if (running !== undefined) send(wanted);
+  };
+
+  const changeKeeps = (wanted: boolean) => {
+    setNextKeeps(wanted);
+    if (running !== undefined) send(rate, wanted);
   };
 
   return (
@@ -81,6 +90,15 @@ export function VisitorsControl({ site }: Props) {
         <Button onClick={() => send(running === undefined ? rate : 0)} data-traffic-toggle>
           {say(uiLabels[running === undefined ? 'traffic.start' : 'traffic.stop']())}
         </Button>
+        <label className={css.keeps}>
+          <input
+            type="checkbox"
+            checked={keeps}
+            onChange={(event) => changeKeeps(event.target.checked)}
+            data-traffic-keep-alive
+          />
+          {say(uiLabels['traffic.keepAlive']())}
+        </label>
         {running !== undefined && <Outcome traffic={running} />}
       </div>
       {running !== undefined && <UnknownCalls namespace={serviceOfTarget(target).namespace} />}

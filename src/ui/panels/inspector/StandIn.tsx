@@ -28,6 +28,7 @@ const examples: Readonly<Record<string, string>> = {
   fails: '10%',
   calls: 'api, db:5432',
   'on-failed-call': 'ignore',
+  'keep-alive': 'forever',
   'deep-checks': '/healthz',
 };
 

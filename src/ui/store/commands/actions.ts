@@ -391,15 +391,23 @@ export function drain(page: Page, node: string): void {
   runFromMenu(page, `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`);
 }
 
-type VisitorsClient = Pick<TrafficRecord, 'name' | 'target' | 'entrance'>;
+type VisitorsClient = Pick<TrafficRecord, 'name' | 'target' | 'entrance'> & {
+  readonly keepAlive?: true | undefined;
+};
 
 /** Starts or updates a client that calls `target` (`host:port`). A rate of 0 stops it. */
 export function traffic(
   page: Page,
-  { name, target, entrance }: VisitorsClient,
+  { name, target, entrance, keepAlive }: VisitorsClient,
   ratePerSecond: number,
 ): void {
   page.errors.catch(
-    send(page, { do: 'traffic', name, target, ratePerSecond, ...definedFields({ entrance }) }),
+    send(page, {
+      do: 'traffic',
+      name,
+      target,
+      ratePerSecond,
+      ...definedFields({ entrance, keepAlive }),
+    }),
   );
 }

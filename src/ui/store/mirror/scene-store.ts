@@ -4,6 +4,7 @@
 // on every frame and are mutated in place, so select a record from them, never the table itself
 // (decision 21).
 import type {
+  ConnectionRecord,
   FaultRecord,
   FolderRecord,
   MachineRecord,
@@ -44,6 +45,7 @@ export interface SceneState {
   readonly podsByNode: ReadonlyMap<string, readonly PodRecord[]>;
   readonly objects: ReadonlyMap<string, ObjectRecord>;
   readonly wires: ReadonlyMap<string, WireRecord>;
+  readonly connections: ReadonlyMap<string, ConnectionRecord>;
   readonly faults: ReadonlyMap<string, FaultRecord>;
   readonly traffic: ReadonlyMap<string, TrafficRecord>;
   readonly waits: ReadonlyMap<string, WaitRecord>;
@@ -68,6 +70,7 @@ const emptyScene = (epoch: number): SceneState => ({
   podsByElementId: new Map(),
   objects: new Map(),
   wires: new Map(),
+  connections: new Map(),
   faults: new Map(),
   traffic: new Map(),
   waits: new Map(),
@@ -86,6 +89,7 @@ const tableNames = {
   pod: 'pods',
   object: 'objects',
   wire: 'wires',
+  connection: 'connections',
   fault: 'faults',
   traffic: 'traffic',
   wait: 'waits',
