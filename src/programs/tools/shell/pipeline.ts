@@ -1,11 +1,14 @@
 // Runs a pipeline: each stage in its own subshell and task, with its output piped to the next.
 import type { ExitCode, Mailbox } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
+import { ExitShell } from './control.ts';
 import { runForked } from './fork.ts';
 import { checkForks, HeldText, loadOf, writerTo } from './limits.ts';
 import type { Shell } from './shell-api.ts';
 import type { Streams } from './streams.ts';
 import type { Command, Pipeline } from './syntax.ts';
+
+const sigpipeExitCode = 141;
 
 /** Returns the last stage's status, or with `pipefail`, the last one that isn't 0. */
 export function* runPipeline(
@@ -19,18 +22,26 @@ export function* runPipeline(
   yield* checkForks(host, loadOf(host).forks);
 
   const stages = [];
+  /** The stages that have ended with an error, by index. */
+  const failed = new Set<number>();
   let input = streams.input;
   for (const [index, command] of commands.entries()) {
     const isLast = index === commands.length - 1;
     const pipe = isLast ? undefined : host.tasks.mailbox<string>();
     const unread = new HeldText(host);
+    const write = pipe === undefined ? (text: string) => streams.out(text) : writerTo(pipe, unread);
     const own: Streams = {
       input,
       isTerminal: isLast && streams.isTerminal,
-      out: pipe === undefined ? (text) => streams.out(text) : writerTo(pipe, unread),
+      out(text) {
+        // Only a loop that feeds a failed reader gets SIGPIPE, as it would never end otherwise.
+        if (command.type === 'while' && failed.has(index + 1)) throw new ExitShell(sigpipeExitCode);
+        write(text);
+      },
       err: (text) => streams.err(text),
     };
-    const task = host.tasks.spawn(`pipe ${index}`, prepareStage(shell, command, own, pipe));
+    const stage = prepareStage(shell, command, own, pipe, () => failed.add(index));
+    const task = host.tasks.spawn(`pipe ${index}`, stage);
     stages.push({ task, unread });
     input = pipe;
   }
@@ -52,6 +63,7 @@ function prepareStage(
   command: Command,
   streams: Streams,
   pipe: Mailbox<string> | undefined,
+  onFailure: () => void,
 ): Task<ExitCode> {
   const subshell = shell.subshell();
   const link = { kill: () => subshell.interrupt() };
@@ -59,7 +71,10 @@ function prepareStage(
 
   function* run(): Task<ExitCode> {
     try {
-      return (yield* runForked(subshell, subshell.runCommand(command, streams), streams)) ?? 0;
+      const code =
+        (yield* runForked(subshell, subshell.runCommand(command, streams), streams)) ?? 0;
+      if (code !== 0) onFailure();
+      return code;
     } finally {
       pipe?.close();
       shell.foreground.delete(link);

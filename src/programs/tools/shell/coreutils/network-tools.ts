@@ -317,6 +317,9 @@ const nc = applet('nc', function* (host, args) {
     for (;;) {
       const chunk = yield* host.input.read();
       if (chunk === undefined) break;
+      // Only a write shows a client that its connection has ended.
+      if (connection.error !== undefined) throw connection.error;
+      if (!connection.open) break;
       connection.send(chunk);
     }
 
@@ -382,6 +385,7 @@ function* sendInput({ input, clock }: Host, connection: Connection): Task<void> 
 function reasonOf({ code }: NetworkError): string {
   const reasons: Record<string, string> = {
     ECONNREFUSED: 'Connection refused',
+    ECONNRESET: 'Connection reset by peer',
     ETIMEDOUT: 'Operation timed out',
   };
 
