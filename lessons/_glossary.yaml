@@ -271,6 +271,12 @@
   means:
     en: A common web server.
     ko: 널리 쓰는 웹 서버예요.
+- en: keep-alive
+  ko: keep-alive
+  aliases: [keepalive, long-lived connection, 연결 유지]
+  means:
+    en: Reusing one open connection for many requests.
+    ko: 연결 하나를 열어 두고 여러 요청에 재사용하는 방식이에요.
 - en: EndpointSlice
   ko: 엔드포인트슬라이스
   means:

@@ -57,7 +57,7 @@ tracks:
           en: You can explain which failures a cluster survives, and how a packet reaches a pod.
           ko: 클러스터가 어떤 장애를 견디는지, 패킷이 어떻게 파드에 도달하는지 설명할 수 있어요.
         picture: ['m1: etcd', 'm2: etcd', 'm3: -etcd']
-        lessons: [raft-leader, majority, no-split-brain, three-api-servers, one-scheduler, pod-network, services, dns, operators]
+        lessons: [raft-leader, majority, no-split-brain, three-api-servers, one-scheduler, pod-network, services, dns, keep-alive, operators]
   - id: run-it
     title: { en: Run it, ko: 운영하기 }
     about: { en: For people who operate clusters, ko: 클러스터를 운영하고 장애에 대응하는 사람을 위한 과정 }

@@ -1,7 +1,7 @@
 format: 1
 id: limits
 k8s: '1.36'
-minutes: 8
+minutes: 9
 needs: [probes]
 covers: [resource request, limit, QoS class, OOMKilled, Pending, scheduler]
 docs: concepts/configuration/manage-resources-containers/
@@ -63,6 +63,14 @@ steps:
         do:
           - run: kubectl set resources deployment hungry --limits=memory=300MB
         when: {printed: ['quantities must match', 'unable to parse quantity']}
+  - id: throttle
+    picture: inside
+    lit: [Pod/busy]
+    manifest: busy.yaml
+    marks: ['limits:']
+    checks:
+      - {id: alive, pods: {selector: app=busy, mark: ready, restarts: =0}, for: 20s}
+    solution: [{apply: busy.yaml}, {wait: 60s}]
   - id: now-you
     picture: machines
     lit: [app=big, w*]

@@ -1,7 +1,7 @@
 format: 1
 id: look-around
 k8s: '1.36'
-minutes: 6
+minutes: 7
 needs: [first-pod]
 covers: [namespace, kube-system, event, log, exec]
 docs: reference/kubectl/quick-reference/
@@ -114,6 +114,12 @@ steps:
       - id: other-pod
         do: [{run: kubectl logs mail-1}]
         when: [{ran: [logs mail-, logs web, logs blog, logs cache]}, {not: {printed: [NotFound]}}]
+  - id: phase
+    picture: terminal
+    lit: [Pod/report]
+    checks:
+      - {id: listed, printed: {text: report, by: phase}}
+    solution: [{run: kubectl get pods --field-selector=status.phase=Running}, {wait: 10s}]
   - id: delete
     picture: machines
     lit: [Pod/report]

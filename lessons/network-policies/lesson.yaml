@@ -1,7 +1,7 @@
 format: 1
 id: network-policies
 k8s: '1.36'
-minutes: 9
+minutes: 11
 covers: [NetworkPolicy, egress, namespaceSelector]
 docs: concepts/services-networking/network-policies/
 setup:
@@ -69,6 +69,33 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{apply: allow-dns.yaml}, {wait: 2s}, {run: kubectl exec deploy/shop -- curl -sI -m 3 pay}, {wait: 10s}]
+  - id: peers
+    lit: [Deployment/blog, Deployment/pay, NetworkPolicy/peers]
+    manifest: peers.yaml
+    marks: ['- from:']
+    checks:
+      - {id: open, printed: {text: [200 OK, Welcome to nginx], by: blog}}
+      - {id: closed, printed: {text: [exit code 28, timed out], by: blog}, while: open}
+    hints:
+      - {after: 60s, id: h1}
+    demo:
+      - apply: peers.yaml
+      - wait: 2s
+      - run: kubectl exec deploy/blog -- curl -sI -m 3 pay
+      - edit: peers.yaml
+        replace:
+          '- podSelector:': '  podSelector:'
+      - apply: peers.yaml
+      - wait: 2s
+      - run: kubectl exec deploy/blog -- curl -sI -m 3 pay
+    solution:
+      - apply: peers.yaml
+      - wait: 2s
+      - run: kubectl exec deploy/blog -- curl -sI -m 3 pay
+      - run: sed -i 's/- podSelector:/  podSelector:/' peers.yaml && kubectl apply -f peers.yaml
+      - wait: 2s
+      - run: kubectl exec deploy/blog -- curl -sI -m 3 pay
+      - wait: 10s
   - id: now-you
     lit: [Deployment/audit, Deployment/pay, NetworkPolicy/*]
     checks:

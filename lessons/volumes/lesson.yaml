@@ -1,7 +1,7 @@
 format: 1
 id: volumes
 k8s: '1.36'
-minutes: 12
+minutes: 13
 needs: [configuration]
 covers: [volume, PersistentVolumeClaim, PersistentVolume, access mode, StorageClass]
 docs: concepts/storage/persistent-volumes/
@@ -76,6 +76,12 @@ steps:
         do:
           - run: ls /srv
         when: [{ran: ls /srv}, {not: {ran: [exec, ssh]}}]
+  - id: once
+    picture: machines
+    lit: [Deployment/web]
+    checks:
+      - {id: two, ready: {deployment: web, count: 2}}
+    solution: [{run: kubectl scale deployment web --replicas=2}, {wait: 40s}]
   - id: node
     picture: machines
     lit: [app=web]

@@ -42,6 +42,27 @@ export interface TimedRun {
  */
 export const isHidden = (file: string): boolean => file.startsWith('_');
 
+function writeLines(files: readonly (readonly [name: string, text: string])[]): readonly string[] {
+  const folders = new Set(files.flatMap(([name]) => /^.*\//.exec(name) ?? []));
+  return [
+    ...[...folders].map((folder) => `mkdir -p ${folder}`),
+    ...files.map(([name, text]) => `printf %s '${text.replaceAll("'", `'"'"'`)}' > ${name}`),
+  ];
+}
+
+/** A saved run, with the files that its lesson has gained since that run was set up. */
+export function withNewFiles({ files }: Lesson, run: Run, atMs: number): Run {
+  const scripts = run.inputs.flatMap(({ command }) => (command.do === 'spawn' ? command.args : []));
+  const missing = Object.entries(files).filter(
+    ([name]) => !isHidden(name) && !scripts.some((script) => script?.includes(`' > ${name}\n`)),
+  );
+  if (missing.length === 0) return run;
+
+  // The learner may have a file of that name.
+  const lines = missing.map((file) => `[ -e ${file[0]} ] || { ${writeLines([file]).join('\n')}\n}`);
+  return { ...run, inputs: [...run.inputs, { atMs, command: quietly(lines.join('\n')) }] };
+}
+
 /**
  * The setup as a recorded run. The worker replays it up to `atMs` without drawing, and the page
  * opens on the history that the gate has tested. `empty` is a run of the lesson's preset without
@@ -49,13 +70,8 @@ export const isHidden = (file: string): boolean => file.startsWith('_');
  */
 export function setupRun(lesson: Lesson, empty: Run, upMs: number): TimedRun {
   const { setup, files } = lesson;
-  const writes = Object.entries(files).map(
-    ([name, text]) => `printf %s '${text.replaceAll("'", `'"'"'`)}' > ${name}`,
-  );
-  const folders = new Set(Object.keys(files).flatMap((name) => /^.*\//.exec(name) ?? []));
   const lines = [
-    ...[...folders].map((folder) => `mkdir -p ${folder}`),
-    ...writes,
+    ...writeLines(Object.entries(files)),
     ...setup.apply.map((name) => applyLine(name).line),
   ];
   const inputs = lines.length === 0 ? [] : [{ atMs: upMs, command: quietly(lines.join('\n')) }];

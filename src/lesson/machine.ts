@@ -6,7 +6,7 @@ import type { Command } from '#actions/command.ts';
 import type { PresetName, RecordedInput, Run } from '#actions/run.ts';
 import { measure } from '#scene/judge/goals/measure.ts';
 import type { Control, Trial, TrialOutcome } from '#session/protocol.ts';
-import { commandOf, setupRun, withSetupAt, type TimedRun } from './actions.ts';
+import { commandOf, setupRun, withNewFiles, withSetupAt, type TimedRun } from './actions.ts';
 import {
   betweenSteps,
   runOf,
@@ -168,16 +168,17 @@ export class LessonMachine {
   }
 
   /**
-   * Resumes the lesson where it was left. Rebuilds the cluster if there is no run, or if the step
-   * has moved.
+   * Resumes the lesson where it was left. Rebuilds the cluster if there is no run, or if an earlier
+   * step has been removed. A step that was added before this one is skipped.
    */
   resume(saved: SavedStep): void {
-    const { place, run, atMs = 0, work } = saved;
+    const { atMs = 0, work } = saved;
     const step = this.lesson.steps.findIndex(({ id }) => id === saved.stepId);
-    const left = runOf(saved);
+    const place = { ...saved.place, step: Math.max(0, step) };
+    const run = saved.run && withNewFiles(this.lesson, saved.run, atMs);
+    const left = run && runOf({ ...saved, run });
     this.updateState({ attempt: saved.attempt });
-    if (step !== place.step || run === undefined || left === undefined)
-      return this.open({ ...place, step: Math.max(0, step) });
+    if (step < saved.place.step || run === undefined || left === undefined) return this.open(place);
     this.hasDeviated = step > 0 || (work?.inputs.length ?? 0) > 0;
     this.load(left, step, () =>
       this.beginStep(new LessonChecker(this.lesson, place), work && { start: { run, atMs }, work }),
