@@ -147,6 +147,8 @@ export type KernelEvent =
    */
   | { readonly type: 'net.listening'; readonly ip: string; readonly address: string }
   | { readonly type: 'net.closed'; readonly connection: number; readonly error?: string }
+  /** A report: a client has closed its end during a network fault, so the server may never know. */
+  | { readonly type: 'net.abandoned'; readonly connection: number }
   | MessageEvent
   /** The user dropped or delayed the message that was sent as event `message`. */
   | {

@@ -14,6 +14,7 @@ import { Observations } from './model/observations.ts';
 import { Infrastructure } from './model/infrastructure.ts';
 import { ReducerContext } from './record/reducer-context.ts';
 import { reduceCloud } from './record/reducers/cloud.ts';
+import { ConnectionReducer } from './record/reducers/connections.ts';
 import { StoreReducer } from './record/reducers/etcd.ts';
 import { FolderReducer } from './record/reducers/folders.ts';
 import { reduceKernel, newProcess, WireReducer } from './record/reducers/kernel.ts';
@@ -114,6 +115,7 @@ export class Scene {
   private network: TraceEvent[] = [];
   private readonly context: ReducerContext;
   private readonly wires = new WireReducer();
+  private readonly connections = new ConnectionReducer();
   private readonly waits = new WaitReducer();
   private readonly folders = new FolderReducer();
   private readonly proxyRules = new ProxyRulesReducer();
@@ -180,6 +182,7 @@ export class Scene {
     context.event = event.id;
     if (isRoot) this.begin(event);
     this.wires.sweep(context);
+    this.connections.sweep(context);
     this.proxyRules.sweep(context);
     this.podRequests.sweep(context, type);
     this.reduce(event, type, source);
@@ -291,6 +294,10 @@ export class Scene {
         return this.observations.see(report);
       case 'call.queued':
         return this.failedRequests.seeReport(report);
+      case 'net.abandoned':
+        this.context.nowMs = report.atMs;
+        this.context.event = 0;
+        return this.connections.see(this.context, report);
       default:
     }
 
@@ -374,6 +381,7 @@ export class Scene {
 
     if (message.family === 'dns') this.failedRequests.see(event);
     if (message.family === 'data') {
+      this.connections.seeMessage(event.atMs, message);
       this.observations.seeMessage(event.atMs, message);
       this.failedRequests.see(event);
       this.podRequests.see(event);
@@ -400,6 +408,7 @@ export class Scene {
       case 'net':
         reduceKernel(context, this.wires, event);
         this.podRequests.see(event);
+        this.connections.see(context, event);
         if (isApplicationDial(event.data as KernelEvent)) this.collect(event);
         if (type !== 'net.dropped') return;
         break;
@@ -408,6 +417,7 @@ export class Scene {
       case 'fault':
         reduceKernel(context, this.wires, event);
         this.stored.containers.see(context, event);
+        this.connections.see(context, event);
         this.waits.seePower(context, event);
         this.waits.machineChanged(context, event.machine);
         this.folders.see(context, event);

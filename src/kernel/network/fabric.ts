@@ -39,6 +39,7 @@ const ownerOf = (holder: SocketOwner): Pick<SocketStatus, 'pid' | 'process'> => 
 /** The two sockets of connection n have the ids 2n and 2n + 1. */
 const connectionIdOf = (socket: Socket) => socket.id >> 1;
 const peerIdOf = (socket: Socket) => socket.id ^ 1;
+const isDialer = (socket: Socket) => (socket.id & 1) === 0;
 /** A message is mixed into the history hash as one of these codes. */
 export const messageCodes = { delivered: 1, lost: 2 };
 
@@ -145,6 +146,11 @@ export class Fabric implements SocketServices, RouteWorld {
         type: 'net.closed',
         connection: connectionIdOf(end),
         ...(error === undefined ? {} : { error: error.message }),
+      });
+    else if (this.faults.size > 0 && end.family === 'data' && isDialer(end))
+      this.world.report(end.holder.place, {
+        type: 'net.abandoned',
+        connection: connectionIdOf(end),
       });
   }
 

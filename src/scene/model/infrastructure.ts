@@ -5,6 +5,7 @@ import { ascending } from '#lib/order.ts';
 import type { FaultRule } from '#kernel/world.ts';
 import { runtimes } from '#wire/node/runtimes.ts';
 import type {
+  ConnectionRecord,
   FolderRecord,
   MachineRecord,
   ProcessRecord,
@@ -94,6 +95,7 @@ export class Infrastructure {
   readonly machines: readonly MachineRecord[];
   readonly outages: readonly Outage[];
   readonly traffic: readonly TrafficRecord[];
+  readonly connections: readonly ConnectionRecord[];
   readonly folders: readonly FolderRecord[];
   /** The date at virtual time 0, in milliseconds since 1970. */
   readonly epochMs: number;
@@ -122,6 +124,7 @@ export class Infrastructure {
       .filter((each) => each.table === 'wait')
       .filter(({ reason }) => reason === 'boot');
     this.traffic = records.filter((record) => record.table === 'traffic');
+    this.connections = records.filter((record) => record.table === 'connection');
     this.folders = records.filter((record) => record.table === 'folder');
     this.processes = records
       .filter((record) => record.table === 'process')

@@ -166,6 +166,10 @@ export interface Observed {
   /** Whether requests had to wait long for a container's CPU in the last `withinMs`. */
   wasOverloaded(podUid: string, container: string, withinMs: number): boolean;
   readonly calls: readonly (Omit<Connection, 'path'> & Rate)[];
+  /** The requests of each of the `calls` in the last `withinMs`. */
+  countRequests(
+    withinMs: number,
+  ): readonly (Omit<Connection, 'path'> & { readonly count: number })[];
   /** The drops since the last change to any NetworkPolicy. */
   readonly drops: readonly Drop[];
   readonly failures: readonly Recent<RequestFailure>[];
@@ -192,6 +196,7 @@ export const nothingObserved: Observed = {
   usageOf: () => undefined,
   wasOverloaded: () => false,
   calls: [],
+  countRequests: () => [],
   drops: [],
   failures: [],
   hasNetworkChanged: () => false,
@@ -254,6 +259,11 @@ const senderOf = ({ machine, process }: TraceEvent): string => `${machine}/${pro
 
 const callKey = ({ source, remote, target }: Omit<Connection, 'path'>): string =>
   `${source} ${remote} ${target}`;
+
+function parseCallKey(key: string): Omit<Connection, 'path'> {
+  const [source = '', remote = '', target = ''] = key.split(' ');
+  return { source, remote, target };
+}
 
 interface OpenConnection extends Connection {
   /** The client, as `<machine>/<process>`. */
@@ -809,15 +819,19 @@ export class Observations {
       listenersOf: (ip) => this.listeners.latest(ip, atMs)?.addresses,
       factsOf: (podUid, container) => this.facts.latest(`${podUid}/${container}`, atMs),
       calls: calls.map(({ key }) => {
-        const [source = '', remote = '', target = ''] = key.split(' ');
         const seconds = this.seconds
           .until(key, endMs - 1)
           .filter((second) => second.atMs >= endMs - rateSeconds * 1000);
         const mean = (of: keyof Rate) =>
           seconds.reduce((sum, second) => sum + second[of], 0) / rateSeconds;
 
-        return { source, remote, target, sent: mean('sent'), failed: mean('failed') };
+        return { ...parseCallKey(key), sent: mean('sent'), failed: mean('failed') };
       }),
+      countRequests: (withinMs) =>
+        calls.map(({ key }) => {
+          const seconds = this.seconds.between(key, atMs - withinMs, atMs);
+          return { ...parseCallKey(key), count: seconds.reduce((sum, { sent }) => sum + sent, 0) };
+        }),
       drops: recent(this.drops, afterChangeOf('policy')),
       failures: unrecovered(this.failures).filter(({ sender = '' }) => !this.reporters.has(sender)),
       hasNetworkChanged: (namespace, sinceMs) =>

@@ -43,6 +43,7 @@ import { cannotStart } from './rules/containers/cannot-start.ts';
 import { claimDegraded } from './rules/storage/claim-degraded.ts';
 import { claimUnbound } from './rules/storage/claim-unbound.ts';
 import { conditionFalse } from './rules/workloads/condition-false.ts';
+import { connectionStuck } from './rules/network/connection-stuck.ts';
 import { controllerWaits } from './rules/workloads/controller-waits.ts';
 import { crashLoop } from './rules/containers/crash-loop.ts';
 import { dataLeftBehind } from './rules/storage/data-left-behind.ts';
@@ -89,6 +90,7 @@ import { settingsIgnored } from './rules/configuration/settings-ignored.ts';
 import { surprisingValue } from './rules/configuration/surprising-value.ts';
 import { tlsMissesHost } from './rules/network/tls-misses-host.ts';
 import { tooBigForNodes } from './rules/workloads/too-big-for-nodes.ts';
+import { unevenLoad } from './rules/network/uneven-load.ts';
 import { unknownHost } from './rules/network/unknown-host.ts';
 import { unresolvableCall } from './rules/network/unresolvable-call.ts';
 import { wrongProtocol } from './rules/network/wrong-protocol.ts';
@@ -180,7 +182,9 @@ export const rules: readonly Rule[] = [
   keepsLogging,
   kubectlRefused,
   dataLeftBehind,
+  connectionStuck,
   // These are risks rather than failures, so they must not count as the cause of one.
+  unevenLoad,
   surprisingValue,
   dataSplit,
   dataNotPersisted,

@@ -35,6 +35,8 @@ it('leaves no rule untried', () => {
     'data-left-behind',
     'overloaded',
   );
+  // test/cluster/kept-connections.test.ts has these.
+  tried.push('uneven-load', 'connection-stuck');
   // test/cluster/front-door.test.ts has these.
   tried.push('entrance-fails', 'placeholder');
   expect(rules.map(({ name }) => name).filter((name) => !tried.includes(name))).toEqual([]);
