@@ -1,4 +1,5 @@
 // Groups a run's inputs into the steps that Undo and Redo take.
+import { isAutomatic } from './automatic-line.ts';
 import type { Command } from './command.ts';
 import type { RecordedInput } from './run.ts';
 
@@ -11,13 +12,19 @@ function isSameAction(first: Command, second: Command): boolean {
   return first.do === second.do && ['thaw', 'heal', 'skew', 'fsync'].includes(first.do);
 }
 
+/** Whether the page sent it by itself, to complete the user's last command. */
+export const isFollowUp = (command: Command): boolean =>
+  command.do === 'download' ||
+  (command.do === 'run' && isAutomatic(command.line)) ||
+  (command.do === 'traffic' && command.isAutomatic === true);
+
 /** False for an input that belongs to the one before it. Pass it to `findIndex` and the like. */
 export function startsUndoStep(
   { atMs, command }: RecordedInput,
   index: number,
   inputs: readonly RecordedInput[],
 ): boolean {
-  if (command.do === 'download') return false;
+  if (isFollowUp(command)) return false;
 
   const previous = inputs[index - 1];
   return (

@@ -3,7 +3,7 @@
 import { addCatalog } from '#text/catalogs.ts';
 import type { RecordReply, RecordRequest } from '#scripted/script.ts';
 import { openCluster, bootSnapshots } from '#session/run/open-cluster.ts';
-import type { FromSession, ToSession } from '#session/protocol.ts';
+import type { Control, FromSession, ToSession } from '#session/protocol.ts';
 import { isCodeMissing, loadDeferredCode } from './deferred-code.ts';
 import recorder from './recorder.deferred.ts';
 import { ResumableSession } from './resumable-session.ts';
@@ -101,10 +101,15 @@ function tick(): void {
 
 soon.port1.onmessage = tick;
 
+async function loadSnapshot(control: Control): Promise<void> {
+  if (control.control === 'start') await startFiles.load(control.run);
+  if (control.control === 'standby' && control.expected)
+    await startFiles.load(control.expected.run);
+}
+
 async function receive(message: ToSession): Promise<void> {
   if (asksForDownload(message)) startDownload();
-  if (message.kind === 'control' && message.control.control === 'start')
-    await startFiles.load(message.control.run);
+  if (message.kind === 'control') await loadSnapshot(message.control);
 
   // Skip completions until the download is done. A phone requests them on every keystroke, and they
   // aren't worth pausing the cluster for.

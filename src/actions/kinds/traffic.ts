@@ -33,6 +33,8 @@ const schema = v.strictObject({
   protocol: v.exactOptional(v.literal('tcp')),
   /** HTTP requests reuse an open connection. Otherwise each one opens its own. */
   keepAlive: v.exactOptional(v.literal(true)),
+  /** Terrarium sent it by itself, as part of the input before it. */
+  isAutomatic: v.exactOptional(v.literal(true)),
 });
 
 /** The scene also uses these for visitors that weren't started by an action. */

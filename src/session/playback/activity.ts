@@ -6,7 +6,7 @@ import { refOf } from '#scene/model/catalog.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { TracedEvent } from '#scene/record/describe-event.ts';
 import type { Moment } from '#scene/record/moments.ts';
-import { changesOf, effectsOf } from '#scene/judge/effects/effect.ts';
+import { changesOf, createsWorkload, effectsOf } from '#scene/judge/effects/effect.ts';
 
 import { type Story, wasBlocked } from '#scene/tell/story/story.ts';
 import type { LiveRun } from '../run/live-run.ts';
@@ -228,6 +228,7 @@ export class Activity {
         afterMs: Math.max(0, atMs - entry.atMs),
       })),
       applied: this.appliedBy(entry.root),
+      wrote: this.writtenBy(entry.root),
       wasBlocked: wasBlocked(story),
       end: story.end && { ...story.end, summary: undefined },
       remedy: entry.isFault ? story.remedy : undefined,
@@ -250,6 +251,12 @@ export class Activity {
     return [...effectsOf(effects, 'kubectl.loaded'), ...effectsOf(effects, 'helm.rendered')]
       .flatMap(({ data }) => data.objects)
       .map(({ kind, namespace, name }) => refOf(kind, namespace, name));
+  }
+
+  private writtenBy(root: EventId): Entry['wrote'] {
+    const writes = effectsOf(changesOf(this.live.scene.effects.get(root)?.effects ?? []), 'write');
+    if (writes.length === 0) return undefined;
+    return writes.some(createsWorkload) ? 'workload' : 'object';
   }
 
   /** Only a button sends a file along with its command. */
