@@ -65,7 +65,8 @@ test('the first Apply becomes a GIF that ends on its result, and a numbered stil
   await page.locator('[data-choice="apply"]').click();
   await expect(terrarium.pods('ready', 'hello')).toHaveCount(3, { timeout: 60_000 });
   await terrarium.share();
-  await page.locator('[data-figure-width="360"]').click({ timeout: 120_000 });
+  await terrarium.figureOptions();
+  await page.locator('[data-figure-width="360"]').click();
 
   const gif = await saveFigure(terrarium, 'gif');
   const length = await page.getByText('It plays for').innerText();

@@ -199,9 +199,6 @@ for (const name of ['MDX', 'Hugo'] as const)
     await terrarium.share();
     await recorded();
 
-    for (const view of ['machines', 'apps'])
-      await expect(page.locator(`[data-figure-view="${view}"] [data-mark="ready"]`)).toBeVisible();
-
     await test.step('a caption and a cut need no recording', async () => {
       await stop('chapter-request').getByRole('textbox').fill('Off it goes.');
       await expect(preview.locator('[data-sentence]:visible')).toHaveText('Off it goes.');
@@ -214,6 +211,7 @@ for (const name of ['MDX', 'Hugo'] as const)
     });
 
     await test.step('they outlast a new part, and closing the dialog', async () => {
+      await terrarium.figureOptions();
       await page.locator('[data-figure-theme]').selectOption('dark');
       await page.locator('[data-figure-commands]').uncheck();
       await page.locator('[data-figure-parts]').click();

@@ -119,6 +119,7 @@ test("the example's captions and all options survive a reload and a second tab",
   await terrarium.share('live');
   await page.locator('[data-live-control="yaml"]').check();
   await terrarium.postAs('gif');
+  await terrarium.figureOptions();
   await ready(page).locator('[data-figure-width="360"]').click();
   await page.locator('[data-figure-theme]').selectOption('dark');
   // The reload comes before the typing has paused.

@@ -162,6 +162,10 @@ export class Terrarium {
     await this.page.locator('[data-share-tab="post"]').click();
     await this.page.locator('[data-figure-form]').selectOption(form);
   }
+  /** In Share, reveals the figure's options. */
+  async figureOptions(): Promise<void> {
+    await this.page.locator('[data-figure-options]').click({ timeout: 120_000 });
+  }
   /** In Share, replaces the figure's script. */
   async writeScript(markup: string): Promise<void> {
     const toggle = this.page.locator('[data-edit-script]');

@@ -30,9 +30,11 @@ const parse = (markup: string) => parseScript(findScenes(markup)[0] as FoundScen
 const play = (markup = '') => recordScript(parse(markup), openCluster);
 const typed = (line: string) => ({ do: 'run', machine: 'laptop', line }) as const;
 const off = (machine: string): Command => ({ do: 'power', machine, on: false });
+/** Without its Service, which some scripts add. */
+const [deployment = ''] = readFileSync('src/ui/store/files/hello.yaml', 'utf8').split('---\n');
 const apply: Command = {
   ...typed('kubectl apply -f hello.yaml'),
-  file: { name: 'hello.yaml', text: readFileSync('src/ui/store/files/hello.yaml', 'utf8') },
+  file: { name: 'hello.yaml', text: deployment },
 };
 
 type Choices = Partial<Watching> & { readonly from?: number | undefined };

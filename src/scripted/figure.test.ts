@@ -14,7 +14,6 @@ import { planApps } from '#ui/pictures/scripted/plan-apps.ts';
 import { sayIn } from '#ui/i18n/say.ts';
 import { shortPod } from '#scene/record/names.ts';
 import { numberedStill } from './numbered-still.ts';
-import { previewOf } from './preview.ts';
 import { planMap } from '#ui/pictures/scripted/plan-map.ts';
 import { exampleIn } from '#ui/panels/share/from-run.ts';
 import { findScenes, type FoundScene } from './markup.ts';
@@ -253,14 +252,6 @@ test('a request through an Ingress lights the rule that matched, in both picture
 
   const still = numberedStill(recording) as Recording;
   expect(planApps(still, 680, type).shots[0]?.notes).toHaveLength(3);
-
-  const { paths } = planMap(previewOf(recording, 'machines', ['web', 'api']), 680).shots[0] ?? {};
-  expect(paths?.stopovers.map(({ text }) => text)).toEqual([
-    'Client',
-    '/api',
-    'Ingress controller',
-  ]);
-  expect(paths?.lines[0]?.legs).toHaveLength(3);
 });
 
 test('a mistake is also told in Korean', () => {

@@ -137,7 +137,7 @@ class Recorder {
     }
 
     this.checkNames();
-    return { ...this.footage, lastApps: this.cluster.local.query({ query: 'apps' }) };
+    return this.footage;
   }
 
   private checkNames(): void {

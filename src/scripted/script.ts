@@ -198,8 +198,6 @@ export interface Footage extends Pick<Script, 'language'> {
   readonly frames: readonly RecordedFrame[];
   /** Set if the scene draws the timeline instead of the map. It covers all of the frames. */
   readonly timeline?: TimelineModel | undefined;
-  /** Apps as it stands at the end, for a preview of that picture. */
-  readonly lastApps?: Apps | undefined;
   /** What the author may not have meant, such as a command that failed in a step without a goal. */
   readonly warnings: readonly Mistake[];
 }

@@ -30,6 +30,7 @@ export const shareFields = fieldsOf({
   form: option(v.picklist(figureForms)),
   figureWidth: option(v.picklist(['wide', 'narrow'])),
   isScriptOpen: option(v.boolean()),
+  areOptionsOpen: option(v.boolean()),
   /** A draft's attributes that its recording doesn't depend on. */
   look: option(attributes),
   imageTheme: option(v.picklist(['light', 'dark'])),

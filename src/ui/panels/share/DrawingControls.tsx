@@ -1,5 +1,5 @@
-// What a figure draws: its picture, its parts and its layer.
-import { useState } from 'react';
+// What a figure draws: its picture, and behind Options its parts and its layer.
+import { useState, type ReactNode } from 'react';
 import { ChevronDown } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { defineTexts } from '#text/text.ts';
@@ -9,10 +9,16 @@ import type { Attributes } from '#scripted/edit-script.ts';
 import { limits, type Footage } from '#scripted/script.ts';
 import { say } from '../../i18n/say.ts';
 import menu from '../../design/menu.module.css';
-import { PictureChoice } from './PictureChoice.tsx';
+import { useOptions } from './use-choices.ts';
 import css from './post.module.css';
+import share from './share.module.css';
 
 const texts = defineTexts('figureDrawing', {
+  picture: 'Picture',
+  machines: 'Machines',
+  apps: 'Apps',
+  timeline: 'Timeline',
+  options: 'Options',
   parts: 'Parts: {{names}}',
   all: 'all',
   layer: 'Layer',
@@ -59,9 +65,18 @@ interface DrawingProps {
   /** What a draft would draw in each picture. */
   readonly drafted: Partial<Record<View, Attributes>> | undefined;
   readonly onChange: (changes: Attributes) => void;
+  /** Further options. */
+  readonly children: ReactNode;
 }
 
-export function DrawingControls({ attributes, footage, drafted, onChange }: DrawingProps) {
+export function DrawingControls({
+  attributes,
+  footage,
+  drafted,
+  onChange,
+  children,
+}: DrawingProps) {
+  const [{ areOptionsOpen = false }, setOptions] = useOptions();
   const { show, highlight, layer, lanes } = attributes;
   const view = views.find((each) => each === attributes['view']) ?? 'machines';
   const workloads = Object.keys(footage?.colors ?? {}).map((id) => id.replace(/^default\//, ''));
@@ -94,36 +109,59 @@ export function DrawingControls({ attributes, footage, drafted, onChange }: Draw
 
   return (
     <>
-      <PictureChoice
-        {...{ view, footage }}
-        showOf={(each) => (each === view ? show : attributesFor(each)['show'])}
-        onChange={chooseView}
-      />
-      <PartsMenu
-        known={[
-          ...workloads.map((id) => (isTimeline ? id.replace(/.*\//, '') : id)),
-          ...fixedParts[view],
-        ]}
-        named={wordsOf(isTimeline ? lanes : show)}
-        brings={isTimeline ? () => [] : partsBroughtBy}
-        onChange={chooseParts}
-      />
-      {view === 'machines' && (
-        <select
-          aria-label={say(texts.layer())}
-          value={layer ?? 'status'}
-          onChange={({ target: { value } }) =>
-            onChange({ layer: value === 'status' ? undefined : value })
-          }
-          data-figure-layer
-        >
-          {layerNames.map((name) => (
-            <option
-              key={name}
-              value={name}
-            >{`${say(texts.layer())}: ${say({ ...layers }[name].title)}`}</option>
-          ))}
-        </select>
+      <div role="group" aria-label={say(texts.picture())} className={share.switch}>
+        {views.map((name) => (
+          <button
+            key={name}
+            type="button"
+            aria-pressed={name === view}
+            onClick={() => name !== view && chooseView(name)}
+            data-figure-view={name}
+          >
+            {say(texts[name]())}
+          </button>
+        ))}
+      </div>
+      <button
+        type="button"
+        className={share.link}
+        aria-expanded={areOptionsOpen}
+        onClick={() => setOptions({ areOptionsOpen: !areOptionsOpen })}
+        data-figure-options
+      >
+        {say(texts.options())}
+        <ChevronDown size={14} aria-hidden="true" />
+      </button>
+      {areOptionsOpen && (
+        <div className={css.drawing}>
+          <PartsMenu
+            known={[
+              ...workloads.map((id) => (isTimeline ? id.replace(/.*\//, '') : id)),
+              ...fixedParts[view],
+            ]}
+            named={wordsOf(isTimeline ? lanes : show)}
+            brings={isTimeline ? () => [] : partsBroughtBy}
+            onChange={chooseParts}
+          />
+          {view === 'machines' && (
+            <select
+              aria-label={say(texts.layer())}
+              value={layer ?? 'status'}
+              onChange={({ target: { value } }) =>
+                onChange({ layer: value === 'status' ? undefined : value })
+              }
+              data-figure-layer
+            >
+              {layerNames.map((name) => (
+                <option
+                  key={name}
+                  value={name}
+                >{`${say(texts.layer())}: ${say({ ...layers }[name].title)}`}</option>
+              ))}
+            </select>
+          )}
+          {children}
+        </div>
       )}
     </>
   );

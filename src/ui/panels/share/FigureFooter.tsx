@@ -30,8 +30,7 @@ import { panelsLabels } from '../../labels/panels.ts';
 const texts = defineTexts('figureExport', {
   cancel: 'Cancel',
   copyShort: 'Copy its iframe',
-  snippet:
-    'Paste it into HTML, Markdown or MDX. It holds only what the preview shows. Hugo drops it unless you set markup.goldmark.renderer.unsafe.',
+  snippet: 'Paste it into HTML, Markdown or MDX. It holds only what the preview shows.',
   html: 'Put the file beside your post, and paste its iframe. It holds only what the preview shows.',
   image: "The file also holds the script's commands and YAML, even those that are hidden or cut.",
 });

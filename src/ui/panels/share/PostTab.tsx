@@ -56,6 +56,7 @@ const texts = defineTexts('postTab', {
   commands: 'Show commands',
   recording: 'Recording the figure…',
   numbered: 'This still numbers all of the stops.',
+  chosenStill: 'This still shows one stop. Choose it here.',
   length: 'It plays for {{seconds}} seconds.',
 });
 
@@ -128,10 +129,17 @@ export function PostTab({ shared, onExporting }: PostTabProps) {
     return () => onExporting(false);
   }, [isExporting, onExporting]);
 
-  const still = useNumberedStill(
-    form === 'png' || form === 'svg' ? figure?.recording : undefined,
-    width,
-  );
+  const isStill = form === 'png' || form === 'svg';
+  const still = useNumberedStill(isStill ? figure?.recording : undefined, width);
+  // A still saves the end of the stop that is shown, so the preview waits there.
+  useLayoutEffect(() => {
+    if (isStill)
+      projector?.goToStop(
+        projector.state.isPlaying ? projector.stops.length - 1 : projector.stop,
+        true,
+      );
+  }, [isStill, projector]);
+
   const shown = still ?? projector;
 
   const scene = useMemo(() => findScenes(markup)[0], [markup]);
@@ -140,7 +148,8 @@ export function PostTab({ shared, onExporting }: PostTabProps) {
   const studio =
     isReady && shown && element ? { projector: shown, element, presentation, setWidth } : undefined;
   const seconds = Math.round(((figure?.recording.frames.length ?? 0) * frameMs) / 1000);
-  const summary = still ? texts.numbered() : texts.length({ seconds });
+  const stillSummary = still ? texts.numbered() : texts.chosenStill();
+  const summary = isStill ? stillSummary : texts.length({ seconds });
 
   return (
     <>
@@ -156,21 +165,23 @@ export function PostTab({ shared, onExporting }: PostTabProps) {
             footage={figure?.footage}
             drafted={draftedPictures(state)}
             onChange={(changes) => editor.setAttributes(changes)}
-          />
-          <ThemeMenu {...{ editor, presentation }} />
-          <div className={share.switch}>
-            {(['wide', 'narrow'] as const).map((name) => (
-              <button
-                key={name}
-                type="button"
-                aria-pressed={width === figureWidths[name]}
-                onClick={() => setOptions({ figureWidth: name })}
-                data-figure-width={figureWidths[name]}
-              >
-                {say(texts[name]())}
-              </button>
-            ))}
-          </div>
+          >
+            <ThemeMenu {...{ editor, presentation }} />
+            <div className={share.switch}>
+              {(['wide', 'narrow'] as const).map((name) => (
+                <button
+                  key={name}
+                  type="button"
+                  aria-pressed={width === figureWidths[name]}
+                  onClick={() => setOptions({ figureWidth: name })}
+                  data-figure-width={figureWidths[name]}
+                >
+                  {say(texts[name]())}
+                </button>
+              ))}
+            </div>
+            <CommandsOption {...{ editor, scene }} />
+          </DrawingControls>
         </fieldset>
 
         <div className={css.stage} aria-busy={work !== 'none'}>
@@ -179,7 +190,7 @@ export function PostTab({ shared, onExporting }: PostTabProps) {
           )}
           <div className={css.player}>
             <span role="status">{mistake ? '' : say(isReady ? summary : texts.recording())}</span>
-            {projector && !still && <StopControls projector={projector} />}
+            {projector && !still && <StopControls {...{ projector, isStill }} />}
           </div>
         </div>
 
@@ -213,7 +224,6 @@ export function PostTab({ shared, onExporting }: PostTabProps) {
             >
               {say(isScriptOpen ? texts.showStops() : texts.editScript())}
             </button>
-            <CommandsOption {...{ editor, scene, work }} />
           </div>
         </div>
       </div>
@@ -247,17 +257,16 @@ function ThemeMenu({ editor, presentation }: ThemeProps) {
   );
 }
 
-interface CommandsProps extends Pick<EditorState, 'work'> {
+interface CommandsProps {
   readonly editor: FigureEditor;
   readonly scene: FoundScene | undefined;
 }
 
-function CommandsOption({ editor, scene, work }: CommandsProps) {
+function CommandsOption({ editor, scene }: CommandsProps) {
   return (
     <Checkbox
       label={say(texts.commands())}
       checked={scene?.attributes['commands'] !== 'hidden'}
-      disabled={work === 'replacing'}
       onToggle={(isOn) => editor.setLook({ commands: isOn ? undefined : 'hidden' })}
       data-figure-commands
     />

@@ -5,6 +5,7 @@ import type { Language } from '#text/languages.ts';
 import type { Command } from '#actions/command.ts';
 import type { RecordedInput, Run } from '#actions/run.ts';
 import { isAction } from '#actions/actions.ts';
+import { isFollowUp } from '#actions/undo-step.ts';
 import { addOnsFile, isAutomatic, markAutomatic } from '#actions/automatic-line.ts';
 import type { Sentence } from '#text/text.ts';
 import type { SceneRecord, PodRecord } from '#scene/record/records.ts';
@@ -105,7 +106,8 @@ function markAddOns(command: Command): Command {
 }
 
 function isEntry({ atMs, command }: RecordedInput, before?: RecordedInput, outcome?: InputOutcome) {
-  if (command.do === 'run') return outcome?.isRead === false && !isAutomatic(command.line);
+  if (isFollowUp(command)) return false;
+  if (command.do === 'run') return outcome?.isRead === false;
   // A lesson's setup and a copy's files aren't something that the user did.
   if (!isAction(command) || ['spawn', 'restore-files'].includes(command.do)) return false;
 

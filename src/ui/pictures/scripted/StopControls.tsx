@@ -11,15 +11,17 @@ import css from './scripted.module.css';
 
 interface StopControlsProps {
   readonly projector: Projector;
+  /** Only chooses a stop, and doesn't play. */
+  readonly isStill?: boolean;
   /** Further buttons. */
   readonly children?: ReactNode;
 }
 
-export function StopControls({ projector, children }: StopControlsProps) {
+export function StopControls({ projector, isStill = false, children }: StopControlsProps) {
   const isPlaying = useStoreState(projector, (state) => state.isPlaying);
   const stop = useStoreState(projector, () => projector.stop);
   const all = projector.stops.length;
-  const move = (by: number) => projector.goToStop(stop + by, prefersReducedMotion());
+  const move = (by: number) => projector.goToStop(stop + by, isStill || prefersReducedMotion());
   const Icon = isPlaying ? Pause : Play;
 
   return (
@@ -30,12 +32,14 @@ export function StopControls({ projector, children }: StopControlsProps) {
           <ChevronLeft size={18} />
         </IconButton>
       )}
-      <IconButton
-        label={say(isPlaying ? texts.pause() : texts.play())}
-        onClick={() => (isPlaying ? projector.pause() : projector.play())}
-      >
-        <Icon size={16} fill="currentColor" />
-      </IconButton>
+      {!isStill && (
+        <IconButton
+          label={say(isPlaying ? texts.pause() : texts.play())}
+          onClick={() => (isPlaying ? projector.pause() : projector.play())}
+        >
+          <Icon size={16} fill="currentColor" />
+        </IconButton>
+      )}
       {all > 1 && (
         <IconButton
           label={say(texts.next())}
