@@ -141,6 +141,7 @@ export const lessonLabels = defineTexts('lesson:', {
   goalOpen: 'Done when',
   inPicture: 'Click a machine or a component in the picture to see what you can do with it.',
   hintRun: 'Run this command next:',
+  hintClick: 'Click the command above to run it.',
   hintAct: 'Follow the instructions in order. If you’re stuck, click “Show me”.',
   hintWait: 'If you’ve done everything above, the cluster just needs time. Click “Skip the wait”.',
   back: 'Back',

@@ -191,7 +191,7 @@ function Step({ lesson, prose, state, isFirst }: StepProps) {
           {say(lessonLabels['onCall.showPicture']())}
         </Button>
       )}
-      <Hints state={state} texts={texts} />
+      <Hints state={state} section={section} />
       <DemoEdits />
       {lesson.id !== tourId && <Printed />}
       {hasGoals && <Goals state={state} texts={texts} />}
@@ -253,7 +253,10 @@ function Instructions({ lesson, state: { step, done, answered }, section }: Inst
   );
 }
 
-function Hints({ state, texts }: { readonly state: StepState; readonly texts: StepTexts }) {
+function Hints({
+  state,
+  section: { blocks, texts },
+}: Pick<InstructionsProps, 'state' | 'section'>) {
   const hintsShown = useLesson(({ hintsShown }) => hintsShown);
   const hasRemark = useLesson(({ advice }) => (advice.reply ?? advice.remark) !== undefined);
   if (!mayNeedHint(state)) return null;
@@ -265,7 +268,7 @@ function Hints({ state, texts }: { readonly state: StepState; readonly texts: St
 
   return hints.map(({ id }) => (
     <p key={id} className={css.hint} ref={scrollTo} data-hint-text>
-      {id === '' ? <DefaultHint /> : <Inlines inlines={texts[id]} />}
+      {id === '' ? <DefaultHint blocks={blocks} /> : <Inlines inlines={texts[id]} />}
     </p>
   ));
 }
@@ -310,11 +313,18 @@ function Outcome({ state: { step, done }, prose, texts, mayExplain }: OutcomePro
 }
 
 /** For a step without its own hints, shows the next thing that the learner hasn't done. */
-function DefaultHint() {
+function DefaultHint({ blocks }: Pick<StepProse, 'blocks'>) {
   const say = useSay();
   const canSkip = useLesson((state) => state.canSkip);
   const line = useLesson((state) => state.advice.nextLine);
   if (canSkip || line === undefined) return say(lessonLabels[canSkip ? 'hintWait' : 'hintAct']());
+
+  // Repeating a step's only command would look like a second one.
+  const inlines = blocks.flatMap((block) => (block.kind === 'paragraph' ? block.inlines : []));
+  const [only, ...others] = inlines.filter((inline) => 'line' in inline);
+  if (only?.kind === 'run' && only.line === line && others.length === 0)
+    return say(lessonLabels.hintClick());
+
   return (
     <>
       {say(lessonLabels.hintRun())} <Inlines inlines={[{ kind: 'run', line }]} />

@@ -33,7 +33,10 @@ export function sideOf({ rows, focus, details }: MapContent, width: number): num
   const own = rows.filter((row) => !isSystem(row));
   // A learner who has only just met pods doesn't know about their owners yet.
   const isBare = own.every(({ kind, lines }) => kind === 'unowned' && lines.length === 0);
-  if (isBare && (details?.layer ?? 'status') === 'status' && !shows(focus, 'workers')) return 0;
+  // Without masters or namespaces either, the labels' column would be empty, and push the nodes off center.
+  const hasLabels = shows(focus, 'masters') || own.some(({ namespace }) => namespace !== 'default');
+  const isPlain = !shows(focus, 'workers') || !hasLabels;
+  if (isBare && isPlain && (details?.layer ?? 'status') === 'status') return 0;
 
   // On a laptop, the columns need the room for their components' icons.
   return Math.round(clamp(width * 0.245, 84, clamp(width * 0.2, 168, 200)));
