@@ -24,6 +24,7 @@ import {
   measureUndoAfterSkip,
   measureUntouched,
 } from './after-reading.ts';
+import { measureFirstApply } from './first-apply.ts';
 import { measureReload } from './reload.ts';
 import { measureRollout } from './rollout.ts';
 import { measureSkip } from './skip.ts';
@@ -150,6 +151,12 @@ export const measurements: readonly Measurement[] = [
       'reloadAfterReadingMs',
     ],
     measure: measureAfterReading,
+  },
+  {
+    name: 'first-apply',
+    what: "a fresh visit's Apply until its first token: three seconds after the cluster is live, and at once; memory before it",
+    figures: ['firstApplyMs', 'firstApplyOnPhoneMs', 'immediateApplyMs', 'firstScreenMegabytes'],
+    measure: measureFirstApply,
   },
   {
     name: 'redo',

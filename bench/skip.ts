@@ -42,7 +42,7 @@ interface Reply {
 }
 
 /** The heaps of the pages and their workers, without garbage. */
-async function readMegabytes(browser: Browser): Promise<number> {
+export async function readMegabytes(browser: Browser): Promise<number> {
   const session = await browser.newBrowserCDPSession();
   const { targetInfos } = await session.send('Target.getTargets');
 

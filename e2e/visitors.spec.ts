@@ -13,7 +13,9 @@ test('the suggestions lead to a failure whose cost agrees with the timeline', as
   await terrarium.up(['w1-k8s']);
 
   await press('[data-choice="apply"]');
-  for (const name of ['expose', 'open', 'visit']) await press(`[data-suggestion="${name}"]`);
+  await expect(page.locator('[data-first-visitors]')).toContainText('calling hello');
+  await expect(page.locator('[data-workload="shop/web"]')).toHaveCount(0);
+  await press('[data-suggestion="open"]');
   await expect(page.locator('[data-traffic-target]')).toHaveValue('hello.default');
   await expect(page.locator('[data-traffic-outcome="answered"]')).toBeVisible();
 
@@ -57,6 +59,55 @@ test('the suggestions lead to a failure whose cost agrees with the timeline', as
     await press('[data-choice="master"]');
     await expect(page.locator('[data-entry]')).toHaveCount(entries + 1);
     await expect(page.locator('[data-dimmed]')).toHaveCount(0);
+  });
+});
+
+test('files follow the first app out of the demo, which stays as it was @everywhere @desktop-turn', async ({
+  terrarium,
+  page,
+}) => {
+  const shop = page.locator('[data-workload="shop/web"]');
+  const visitors = page.locator('[data-first-visitors]');
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+  await terrarium.type('echo mine > notes.txt; echo wrote-$?');
+  await expect(terrarium.terminal).toContainText('wrote-0');
+  await terrarium.panel('files');
+  await terrarium.apply();
+  await terrarium.panel('activity');
+  await expect(visitors).toBeVisible();
+
+  await test.step('Undo and Redo take the visitors with their Apply', async () => {
+    await page.locator('[data-undo]').click();
+    await expect(page.locator('[data-welcome] [data-back-to-demo]')).toBeVisible();
+    await expect(page.locator('[data-undo]')).toBeDisabled();
+    await page.locator('[data-redo]').click();
+    await expect(visitors).toBeVisible();
+  });
+
+  await test.step('a reload keeps the file and the way back', async () => {
+    await terrarium.reload();
+    await terrarium.type('cat notes.txt | tr a-z A-Z');
+    await expect(terrarium.terminal).toContainText('MINE');
+    await terrarium.panel('activity');
+    await page.locator('[data-back-to-demo]').click();
+    await expect(shop).toBeVisible();
+    await terrarium.panel('terminal');
+    await expect(terrarium.terminal).toContainText('wrote-0');
+  });
+
+  await test.step('after a write, Apply stays in the demo, which one click removes', async () => {
+    await terrarium.type('kubectl create configmap mine');
+    await expect(page.locator('[data-demo]')).toHaveAttribute('data-demo', 'none');
+    await terrarium.panel('files');
+    await terrarium.apply();
+    await terrarium.panel('activity');
+    await expect(page.locator('[data-remove-demo]')).toBeVisible();
+    await expect(shop).toBeAttached();
+    await page.locator('[data-remove-demo]').click();
+    await terrarium.speed(10);
+    await expect(shop).toHaveCount(0);
+    await expect(page.locator('[data-health]')).toHaveAttribute('data-health', 'well');
   });
 });
 

@@ -72,7 +72,7 @@ export const stages: Readonly<Record<string, Stage>> = {
       timeout: 90_000,
     });
     await visitor.sees(hello);
-    await visitor.reaches('[data-suggestion="expose"]');
+    await visitor.reaches('[data-suggestion="open"]');
   },
 
   async 'step through'(visitor) {
@@ -90,7 +90,6 @@ export const stages: Readonly<Record<string, Stage>> = {
 
   async service(visitor) {
     await visitor.presses('[data-leave-story]');
-    await visitor.presses('[data-suggestion="expose"]');
     await expect(visitor.find('[data-suggestion="open"]')).toBeVisible();
     await visitor.hasFocusIn('[data-tab-body="activity"]');
 
@@ -99,16 +98,10 @@ export const stages: Readonly<Record<string, Stage>> = {
       visitor.page.frameLocator('[data-browser-page] iframe').getByRole('heading'),
     ).toHaveText('Welcome to nginx!');
     await visitor.sees('[data-browser-page] iframe');
-    await expect(visitor.find('[data-answered-by^="hello-"]')).toContainText(
-      'kubectl port-forward',
-    );
+    await expect(visitor.find('[data-answered-by^="hello-"]')).toBeVisible();
   },
 
   async visitors(visitor) {
-    // In a small window, the Browser covers Activity.
-    const suggestion = '[data-suggestion="visit"]';
-    const hasActivity = await visitor.find('[data-entry]').isVisible();
-    await visitor.presses(hasActivity ? suggestion : '[data-traffic-toggle]');
     await expect(visitor.find('[data-traffic-target]')).toHaveValue('hello.default');
     await visitor.reaches('[data-traffic-outcome="answered"]');
     await visitor.reaches('[data-suggestion="fail"]');

@@ -3,6 +3,7 @@ import { createElement, lazy, useEffect } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
 import { listenToKeys } from './shortcuts.ts';
 import { Announcer } from './Announcer.tsx';
+import { FirstScreen } from './FirstScreen.tsx';
 import { Notices } from './Notices.tsx';
 import { DesktopPage } from './frame/DesktopPage.tsx';
 import { PhonePage } from './frame/PhonePage.tsx';
@@ -79,7 +80,7 @@ export function App() {
             <Failure name="page" error={error} retry={retry} />
           )}
         >
-          {embed === undefined && layout}
+          {embed === undefined && <FirstScreen>{layout}</FirstScreen>}
           {embed?.isScripted === true && <ScriptedApp options={embed} />}
           {embed?.servesBlocks === false && !embed.isScripted && (
             <EmbedApp options={embed} layout={layout} />

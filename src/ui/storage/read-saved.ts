@@ -21,6 +21,7 @@ const placeFields = {
 const forkFields = { atMs: amount, shared: amount, run: placeFields.run, endMs: amount };
 const lineageSchema = v.object({
   isCopy: v.boolean(),
+  leftDemo: v.optional(v.object({ record: v.optional(v.string()) })),
   forks: v.array(v.object({ ...forkFields, record: v.optional(v.string()) })),
   undoneForks: v.array(v.object(forkFields)),
 });

@@ -53,6 +53,8 @@ export interface SavedCluster extends RunPosition {
 export interface Lineage {
   /** Whether it began as a copy of another record. */
   readonly isCopy: boolean;
+  /** Set if it took over from the first screen's demo, with the demo's record if that has one. */
+  readonly leftDemo?: { readonly record?: string | undefined } | undefined;
   /** Each Continue from here, oldest first, with the history that it left and that one's record. */
   readonly forks: readonly (Fork & { readonly record?: string | undefined })[];
   /** Those that Undo has taken back, the latest last, each with the history that it had started. */

@@ -2,6 +2,7 @@
 import { onDemand } from '../../design/on-demand.tsx';
 import { isStepping } from '../../store/mirror/story-store.ts';
 import { useActivity, usePage, useRun, useStory } from '../../store/hooks/use-page.ts';
+import { useDemoPhase } from './DemoNotes.tsx';
 import { contentOf } from './content.ts';
 import { Entries } from './Entries.tsx';
 import { Welcome } from './Welcome.tsx';
@@ -14,15 +15,21 @@ import { pageLabels } from '../../labels/page.ts';
 const BareGuide = onDemand(async () => (await import('../story/BareGuide.tsx')).BareGuide);
 
 export function Activity() {
-  const { address } = usePage();
+  const { address, saver } = usePage();
   const say = useSay();
   const isEmpty = useActivity(({ entries }) => entries.length === 0);
   const isBare = useRun(({ run }) => run?.preset === 'bare');
   const isOpeningLink =
     useRun(({ phase }) => phase === 'starting') && address.hash.startsWith('#run=');
   const isComing = useStory(({ isComing, openStory }) => isComing && openStory === undefined);
-  const isRestoring = useRun((run) => run.isRecorded && canUndo(run));
-  const isAwaited = useRun((run) => run.isRecorded && run.isAwaited);
+  const isListed = useActivity((activity) => activity.isListed);
+  // Before a saved cluster's first picture, only the saver knows about it.
+  const hasInputs = useRun((run) =>
+    run.run === undefined ? !address.namesCluster && saver.hasSavedWork : canUndo(run),
+  );
+  const isRestoring = hasInputs && !isListed;
+  const isLeavingDemo = useDemoPhase() === 'leaving';
+  const isAwaited = useRun((run) => run.isRecorded && run.isAwaited) || isLeavingDemo;
   const hasStory = useStory(isStepping);
 
   const content = contentOf({ isOpeningLink, isEmpty, isRestoring, isAwaited, isBare, hasStory });

@@ -16,7 +16,7 @@ import {
   siteToOpen,
   unvisitedService,
 } from '../story/first-offer.ts';
-import { useFirstStep } from '../story/use-first-step.ts';
+import { RemoveDemo } from './DemoNotes.tsx';
 import { nextActionOf, suggestionOf } from './next-action.ts';
 import { texts } from './texts.ts';
 import css from './activity.module.css';
@@ -75,12 +75,13 @@ export function NextAction({ entry, isCaughtUp }: LinksProps) {
       {action === 'after-fault' && <AfterFault entry={entry} />}
       {action === 'open-app' && site && <OpenApp site={site} />}
       {action === 'suggestion' && <Suggestion entry={entry} />}
+      <RemoveDemo entry={entry} />
       {hasAdded && <AddedAddOns />}
     </div>
   );
 }
 
-/** The front door of the app that the entry applied. The first visit has its own suggestions. */
+/** The front door of the app that the entry applied. */
 function useAppliedSite(entry: Entry): Site | undefined {
   const sites = useApps((apps) => apps.sites);
   // What the page adds belongs to the app that was applied before.
@@ -89,11 +90,10 @@ function useAppliedSite(entry: Entry): Site | undefined {
       ? entries.findLast(({ line }) => isApplyLine(line) && !line.includes(addOnsFile))
       : entry,
   );
-  const site = useScene((scene) =>
+
+  return useScene((scene) =>
     applying && isApplyLine(entry.line) ? siteToOpen(scene, sites, applying) : undefined,
   );
-
-  return useFirstStep() && site?.service === 'Service/default/hello' ? undefined : site;
 }
 
 function OpenApp({ site }: { readonly site: Site }) {
@@ -104,7 +104,12 @@ function OpenApp({ site }: { readonly site: Site }) {
     (await import('../../store/commands/browser-requests.ts')).openSite(page, site.address);
 
   return (
-    <button type="button" onClick={() => page.errors.catch(open())} data-open-app>
+    <button
+      type="button"
+      onClick={() => page.errors.catch(open())}
+      data-open-app
+      data-suggestion="open"
+    >
       {say(texts.openApp({ name: site.entrance?.route?.host ?? parseRef(site.service).name }))}
     </button>
   );
@@ -190,30 +195,15 @@ function Evidence({ entry }: { readonly entry: Entry }) {
 function Suggestion({ entry }: { readonly entry: Entry }) {
   const page = usePage();
   const say = useSay();
-  const isGood = useTone(entry) === 'good';
   const [action] = entry.actions;
   const isRevival = entry.kind === 'power' && !entry.isFault;
   // That offer is a new object each time, so it can't be a selector's result.
   const scene = useScene((state) => (isRevival ? state : undefined));
   const harder = scene && harderFailure(scene, String(action?.params['machine']));
-  const first = useFirstStep();
   const hasProblems = useShownProblems().some(({ level }) => level !== 'note');
 
-  const offer = suggestionOf(entry, {
-    isGood,
-    hasProblems,
-    hasFirstStep: first !== undefined,
-    harder,
-  });
+  const offer = suggestionOf(entry, { hasProblems, harder });
   if (offer === undefined) return null;
-  if (offer === 'first-step')
-    return (
-      first && (
-        <button type="button" onClick={first.take} data-suggestion={first.name} data-offer>
-          {say(first.label)}
-        </button>
-      )
-    );
 
   return (
     <button

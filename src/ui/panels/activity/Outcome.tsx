@@ -2,10 +2,13 @@
 import type { Entry } from '#session/protocol.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
+import { isApplyLine } from '../../store/commands/add-ons.ts';
 import { useActivity, useRun } from '../../store/hooks/use-page.ts';
 import { useHidesProblems } from '../../store/hooks/shown-problems.ts';
 import { visitorsWay } from '../story/first-offer.ts';
 import { Costs } from './Costs.tsx';
+import { NewClusterNote } from './DemoNotes.tsx';
+import { FirstVisitors } from './FirstVisitors.tsx';
 import { NextAction, OutcomeLinks } from './Links.tsx';
 import { startsVisitors } from './next-action.ts';
 import { texts } from './texts.ts';
@@ -36,6 +39,8 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
     ({ sceneMs }) =>
       isAheadOfMap && entry.costs?.every(({ fromMs }) => sceneMs < fromMs + longestRequestMs),
   );
+  const isFirst = useActivity(({ entries }) => entries[0] === entry);
+  const isNewest = useActivity(({ entries }) => entries.at(-1) === entry);
   const hidesProblems = useHidesProblems();
   const { workloads = [], isOlder = false } = told ?? {};
   const sentence = told?.sentence ?? placeholderOf(entry, awaitsPlay);
@@ -71,6 +76,8 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
           <NextAction entry={entry} isCaughtUp={!isAheadOfMap} />
         </div>
       )}
+      {!isPast && isNewest && isApplyLine(entry.line) && <FirstVisitors />}
+      {isFirst && <NewClusterNote />}
     </>
   );
 }

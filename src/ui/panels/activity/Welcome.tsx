@@ -10,6 +10,7 @@ import { today } from '../../store/lesson/lesson-store.ts';
 import type { Page } from '../../store/page.ts';
 import { useLesson, usePage, useSettings } from '../../store/hooks/use-page.ts';
 import { ApplyButton } from '../editor/FileControls.tsx';
+import { NewClusterNote } from './DemoNotes.tsx';
 import { texts } from './texts.ts';
 import css from './activity.module.css';
 
@@ -36,6 +37,7 @@ export function Welcome() {
       ) : (
         <ApplyButton kind="primary">{say(texts.deploy())}</ApplyButton>
       )}
+      <NewClusterNote />
       <div>
         <Button onClick={() => page.errors.catch(startCourse(page))} data-choice="lessons">
           {say(hasBegun ? texts.continue() : texts.tour())}

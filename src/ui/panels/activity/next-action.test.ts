@@ -33,24 +33,13 @@ it.each<[string, Partial<Entry>, Partial<Standing>, string | undefined]>([
   expect(nextActionOf(entryOf(entry), { ...usual, ...standing })).toBe(action);
 });
 
-it.each<[string, Partial<Entry>, Partial<Candidates>, Offer | string | undefined]>([
-  ['the first Apply', applied, { hasFirstStep: true }, 'first-step'],
-  [
-    'a first Apply that failed',
-    applied,
-    { hasFirstStep: true, isGood: false, hasProblems: true },
-    undefined,
-  ],
-  [
-    'a first Apply that waits for a repair',
-    blocked,
-    { hasFirstStep: true, hasProblems: true },
-    repair,
-  ],
-  ["a command of the user's own", ended, { hasFirstStep: true }, experiment],
+it.each<[string, Partial<Entry>, Partial<Candidates>, Offer | undefined]>([
+  ['an Apply that failed', applied, { hasProblems: true }, undefined],
+  ['an Apply that waits for a repair', blocked, { hasProblems: true }, repair],
+  ['a command that worked', ended, {}, experiment],
   ['a machine that is back', ended, { harder }, harder],
 ])('the suggestion after %s', (_, entry, candidates, offer) => {
-  const usual = { isGood: true, hasProblems: false, hasFirstStep: false, harder: undefined };
+  const usual = { hasProblems: false, harder: undefined };
 
   expect(suggestionOf(entryOf(entry), { ...usual, ...candidates })).toBe(offer);
 });

@@ -22,32 +22,13 @@ export function nextActionOf(entry: Entry, { isCaughtUp, hasSite }: Standing) {
 }
 
 export interface Candidates {
-  /** Whether the entry's result is good. */
-  readonly isGood: boolean;
   readonly hasProblems: boolean;
-  /** Whether the first visit has a step left to suggest. */
-  readonly hasFirstStep: boolean;
   /** After a machine is back: a failure that costs more than the last one. */
   readonly harder: Offer | undefined;
 }
 
-export function suggestionOf(
-  entry: Entry,
-  candidates: Candidates,
-): Offer | 'first-step' | undefined {
-  const { isGood, hasProblems, hasFirstStep, harder } = candidates;
-  const { awaitedRepair, end } = entry;
-  if (hasFirstStep && awaitedRepair === undefined && isOnFirstPath(entry, isGood))
-    return 'first-step';
-
+export function suggestionOf(entry: Entry, { hasProblems, harder }: Candidates): Offer | undefined {
   // Beside a problem, an experiment would look like the fix.
-  const offer = awaitedRepair ?? harder ?? end?.next;
+  const offer = entry.awaitedRepair ?? harder ?? entry.end?.next;
   return hasProblems && offer?.isExperiment === true ? undefined : offer;
-}
-
-/** Whether the entry is one of the steps from the first Apply to visitors. */
-function isOnFirstPath(entry: Entry, isGood: boolean): boolean {
-  const { file, line } = entry;
-  if (file !== undefined) return isGood;
-  return startsVisitors(entry) || /^kubectl expose deployment.hello /.test(line);
 }

@@ -33,27 +33,36 @@ function reveal(box: HTMLElement): void {
   const restHeight = isOnlyVoice && !isShort ? Math.max(0, box.clientHeight - headHeight) : 0;
   box.style.setProperty('--rest-height', `${restHeight}px`);
   entry.dataset['isCramped'] = String(isCramped);
-  if (isCramped) return scrollTo(box, entry.offsetTop);
 
   const target = step ?? entry;
   const leastTop = target.offsetTop + target.offsetHeight - box.clientHeight;
+  const entries = [...box.querySelectorAll<HTMLElement>('[data-entry]')];
+  const starts = [0, ...entries.slice(0, entries.indexOf(entry) + 1).map((each) => each.offsetTop)];
+  if (isCramped) return scrollTo(box, starts.find((start) => start >= leastTop) ?? entry.offsetTop);
+
   const topOfLine = (line: HTMLElement) => line.offsetTop - headHeight;
   // If only one fits, the last sentence matters more than the links below it.
   const lines = [
     ...entry.querySelectorAll<HTMLElement>(':scope > ol > li:not([data-entry-links])'),
   ];
-  const entries = [...box.querySelectorAll<HTMLElement>('[data-entry]')];
 
   const at = step === null ? -1 : lines.indexOf(step);
-  // A fault's entry begins at the top, so that its buttons don't move while its log grows.
-  const earlier = entry.querySelector('[data-is-fault="true"]')
-    ? []
-    : [0, ...entries.slice(0, entries.indexOf(entry)).map((each) => each.offsetTop)];
   const stops =
     step === null
-      ? [...earlier, entry.offsetTop, ...lines.map(topOfLine)]
+      ? [...starts, ...lines.map(topOfLine)]
       : lines.slice(Math.max(0, at - 1), at + 1).map(topOfLine);
   scrollTo(box, stops.find((stop) => stop >= leastTop) ?? stops.at(-1) ?? 0);
+}
+
+/** A log keeps growing, which mustn't scroll its entry's buttons from under the pointer. */
+function wouldMoveAim(box: HTMLElement): boolean {
+  const aimedAt = box.querySelector<HTMLElement>(
+    '[data-entry]:has([data-remedy]:hover, [data-watch-story]:hover)',
+  );
+
+  return (
+    aimedAt !== null && box.scrollTop < aimedAt.offsetTop && matchMedia('(hover: hover)').matches
+  );
 }
 
 function scrollTo(box: HTMLElement, top: number): void {
@@ -72,7 +81,11 @@ export function useFollowOpenEntry(open: EventId | undefined) {
     if (box?.firstElementChild == null) return undefined;
 
     // An observer also reports the first size, before the paint.
-    const observer = new ResizeObserver(() => reveal(box));
+    let isFirst = true;
+    const observer = new ResizeObserver(() => {
+      if (isFirst || !wouldMoveAim(box)) reveal(box);
+      isFirst = false;
+    });
     observer.observe(box, { box: 'border-box' });
     observer.observe(box.firstElementChild);
 

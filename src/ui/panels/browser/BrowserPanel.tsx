@@ -17,7 +17,7 @@ import {
 import { parseRef } from '#scene/model/catalog.ts';
 import type { Site } from '#scene/model/sites.ts';
 import { VisitorsControl } from './VisitorsControl.tsx';
-import { useFirstStep } from '../story/use-first-step.ts';
+import { useFirstFailure } from '../story/use-first-visitors.ts';
 import { isWide } from '../../design/wide.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { useApps, useRun, useScene, useTerminal, usePage } from '../../store/hooks/use-page.ts';
@@ -210,10 +210,10 @@ function Source({ visit: { root, status, forward, body, address } }: { readonly 
 
 /** On a phone, the Browser covers Activity, which has the same suggestion. */
 function SuggestedFailure() {
-  const step = useFirstStep();
+  const step = useFirstFailure();
   return (
-    step?.name === 'fail' && (
-      <Button onClick={step.take} data-suggestion={step.name}>
+    step && (
+      <Button onClick={step.take} data-suggestion="fail">
         {say(step.label)}
       </Button>
     )

@@ -120,10 +120,12 @@ export function FileMenu() {
 
 interface ApplyProps {
   readonly kind: 'primary' | 'plain';
+  /** Its `data-choice`. */
+  readonly choice?: string;
   readonly children: ReactNode;
 }
 
-export function ApplyButton({ kind, children }: ApplyProps) {
+export function ApplyButton({ kind, choice = 'apply', children }: ApplyProps) {
   const page = usePage();
   const { file } = useOpenFile();
   // The worker may still be starting. The command waits for it, and the button shows that.
@@ -144,7 +146,7 @@ export function ApplyButton({ kind, children }: ApplyProps) {
       disabled={file.project === undefined}
       aria-disabled={isWaiting}
       onClick={apply}
-      data-choice="apply"
+      data-choice={choice}
     >
       {children}
     </Button>

@@ -3,6 +3,7 @@
 import { useEffect, useEffectEvent, useRef } from 'react';
 import { Insertions } from './insertions.ts';
 import { monaco, useTheme as paint } from './monaco.ts';
+import { markMoreBelow } from './more-below.ts';
 import type { Note } from './marks-store.ts';
 import type { EditorProps, Handover } from './PlainEditor.tsx';
 import { registerProviders, setText } from './providers.ts';
@@ -66,6 +67,14 @@ function create(element: HTMLElement): Editor {
     if (cursor !== null && height < lastHeight) editor.revealLine(cursor.lineNumber);
     lastHeight = height;
   });
+
+  const followScroll = () =>
+    markMoreBelow(
+      element,
+      editor.getScrollHeight() - editor.getScrollTop() - editor.getLayoutInfo().height,
+    );
+  editor.onDidScrollChange(followScroll);
+  editor.onDidLayoutChange(followScroll);
 
   return editor;
 }

@@ -4,6 +4,7 @@ import { useFiles, usePage } from '../../store/hooks/use-page.ts';
 import { FieldTip } from './FieldTip.tsx';
 import { Insertions } from './insertions.ts';
 import type { Marks, Note } from './marks-store.ts';
+import { markMoreBelow } from './more-below.ts';
 import type { OpenFile } from './open-file.ts';
 import { usePointedKey } from './use-pointed-key.ts';
 import css from './editor.module.css';
@@ -64,6 +65,13 @@ function keepIndent(area: HTMLTextAreaElement, input: Event): void {
   area.setRangeText(/^ */.exec(above)?.[0] ?? '', area.selectionStart, area.selectionStart, 'end');
 }
 
+function followScroll(area: HTMLElement | null, colored: HTMLElement | null): void {
+  if (area === null) return;
+
+  colored?.scrollTo(area.scrollLeft, area.scrollTop);
+  markMoreBelow(area.parentElement, area.scrollHeight - area.scrollTop - area.clientHeight);
+}
+
 export function PlainEditor({ file, marks, inline, label, save, apply }: EditorProps) {
   const page = usePage();
   const reveal = useFiles((files) => files.reveal);
@@ -87,6 +95,12 @@ export function PlainEditor({ file, marks, inline, label, save, apply }: EditorP
     page.part(Insertions).noteCursor(reveal.line);
     page.files.noteRevealed();
   }, [page, reveal]);
+  useEffect(() => {
+    // An observer also reports the first size.
+    const observer = new ResizeObserver(() => followScroll(area.current, colored.current));
+    if (area.current !== null) observer.observe(area.current);
+    return () => observer.disconnect();
+  }, [file.text]);
 
   return (
     <div className={css.plain}>
@@ -115,9 +129,7 @@ export function PlainEditor({ file, marks, inline, label, save, apply }: EditorP
         onSelect={({ currentTarget: { value, selectionStart } }) =>
           insertions.noteCursor(value.slice(0, selectionStart).split('\n').length)
         }
-        onScroll={({ currentTarget }) =>
-          colored.current?.scrollTo(currentTarget.scrollLeft, currentTarget.scrollTop)
-        }
+        onScroll={({ currentTarget }) => followScroll(currentTarget, colored.current)}
         onChange={({ target, nativeEvent }) => {
           keepIndent(target, nativeEvent);
           page.files.edit(file.path, target.value);

@@ -1,12 +1,20 @@
 // Applies the open file, or its whole folder, with the command that a user would type.
 import type { HomeFile } from '#actions/command.ts';
+import { Demo } from '../../clusters/leave-demo.ts';
+import { awaitsFirstVisitors, sendFirstVisitors } from './first-visitors.ts';
 import { runLine } from '../../store/commands/actions.ts';
 import { addUsualAddOns, whenFinished } from '../../store/commands/add-ons.ts';
 import { isEditorDraft } from '../../store/files/draft-store.ts';
 import { nameOf, pathOf } from '../../store/files/files-store.ts';
 import { firstPrompt, promptOf } from '../../store/mirror/terminal-store.ts';
 import { TypeAhead } from '../../store/commands/type-ahead.ts';
-import { commandOf, projectOf, type Files, type Project } from '../../store/files/project.ts';
+import {
+  commandOf,
+  isInside,
+  projectOf,
+  type Files,
+  type Project,
+} from '../../store/files/project.ts';
 import { saveChanged } from '../../store/commands/file-actions.ts';
 import type { Page } from '../../store/page.ts';
 import { showResult } from '../../store/commands/show-panel.ts';
@@ -16,6 +24,23 @@ import { UploadStore } from './upload-store.ts';
 
 const isAtHome = (page: Page): boolean =>
   promptOf(page.terminal.state, 'laptop') === firstPrompt('laptop');
+
+/** Gives the user's first app a cluster without the demo. True if it does. */
+async function leaveDemoFor(page: Page, texts: readonly string[]): Promise<boolean> {
+  const demo = page.part(Demo);
+  if (demo.state.phase !== 'offered') return false;
+
+  // Most first files are the example, whose Apply shouldn't wait for a YAML parser.
+  const mayBelong = texts.some((text) => /namespace|\.shop/.test(text));
+  if (mayBelong && (await import('./belongs-with-demo.ts')).belongsWithDemo(texts)) return false;
+  return demo.leave();
+}
+
+function textsOf(page: Page, { name, kind }: Project): readonly string[] {
+  return Object.entries(page.files.textsByName())
+    .filter(([each]) => (kind === 'manifest' ? each === name : isInside(each, name)))
+    .map(([, text]) => text);
+}
 
 type Verb = 'apply' | 'diff';
 
@@ -57,7 +82,10 @@ async function sendProject(page: Page, path: string, project: Project, how: Verb
   if (project.kind !== 'manifest') {
     const { includeSkipped } = await import('./questions.ts');
     if (!(await includeSkipped(page, project))) return;
+  }
 
+  const isNewCluster = how === 'apply' && (await leaveDemoFor(page, textsOf(page, project)));
+  if (project.kind !== 'manifest') {
     // Save the other files too, because an overlay reads its base and a chart reads its values.
     await saveChanged(
       page,
@@ -65,7 +93,7 @@ async function sendProject(page: Page, path: string, project: Project, how: Verb
     );
   }
 
-  const line = commandOf(project, how, isAtHome(page));
+  const line = commandOf(project, how, isNewCluster || isAtHome(page));
   const file = { name: nameOf(path), text: page.files.texts()[path] ?? '' };
   if (how === 'apply') return applyWith(page, line, file);
 
@@ -84,11 +112,14 @@ export async function applyAll(page: Page, all: Files): Promise<void> {
   if (files === undefined) return;
 
   page.part(UploadStore).noteApplied();
+
+  const isNewCluster = await leaveDemoFor(page, Object.values(files));
   await saveChanged(page, Object.keys(files).map(pathOf));
 
   // Slow motion knows an Apply button by its file.
   const [file] = Object.entries(files).map(([name, text]) => ({ name, text }));
-  if (file !== undefined) await applyWith(page, commandForAll(files, isAtHome(page)), file);
+  if (file !== undefined)
+    await applyWith(page, commandForAll(files, isNewCluster || isAtHome(page)), file);
 }
 
 /** Runs `line` on the laptop, and then installs the add-ons that its objects need. */
@@ -102,10 +133,13 @@ async function applyWith(page: Page, line: string, file: HomeFile): Promise<void
 
   // While another command runs, what the user types is its input.
   const isIdle = page.terminal.state.busy['laptop'] !== true;
+  const awaitsVisitors = awaitsFirstVisitors(page);
   const accepted = await runLine(page, line, 'laptop', { file });
   if (accepted === undefined) return;
 
   const rest = finish(page, accepted, line, waitsForVerdict);
+  if (awaitsVisitors) sendFirstVisitors(page, line, rest);
+
   const mayAddAddOns = isIdle && page.lesson.state.phase === 'list';
   await (mayAddAddOns ? page.part(TypeAhead).holdDuring(rest) : rest);
 }

@@ -1,9 +1,9 @@
 // Works out what an upload changes among the files that are on the laptop already, and asks first.
 import type { HomeFile } from '#actions/command.ts';
-import type { Run } from '#actions/run.ts';
 import { defineTexts } from '#text/text.ts';
 import { byName } from '../../store/files/files-store.ts';
 import { isInside, type Files } from '../../store/files/project.ts';
+import { uneditedUploads } from '../../store/files/versions.ts';
 import type { Page } from '../../store/page.ts';
 import type { SkippedInput } from './incoming.ts';
 
@@ -27,15 +27,6 @@ function absentFrom({ files, leftOut }: Upload, present: Files): readonly string
   return Object.keys(present).filter(
     (name) => !brought.has(name) && folders.some((folder) => isInside(name, folder)),
   );
-}
-
-/** Of these files, the ones that are still as an upload brought them. The others are the user's work. */
-function uneditedUploads(names: readonly string[], present: Files, run: Run | undefined) {
-  const uploads = (run?.inputs ?? []).flatMap(({ command }) =>
-    command.do === 'save' && command.isUpload ? command.files : [],
-  );
-  const uploaded = new Map(uploads.map(({ name, text }) => [name, text]));
-  return names.filter((name) => uploaded.get(name) === present[name]);
 }
 
 /** What to save and to remove. Unsaved text counts as a file's contents. */

@@ -7,7 +7,8 @@ import { completeYaml } from '#session/yaml/yaml-completion.ts';
 import { explainYaml } from '#session/yaml/yaml-help.ts';
 import { snippetsAt, withSnippet } from './snippets.ts';
 
-const starter = readFileSync('src/ui/store/files/hello.yaml', 'utf8');
+/** Without its Service, which is one of the snippets. */
+const [starter = ''] = readFileSync('src/ui/store/files/hello.yaml', 'utf8').split('---\n');
 const published = process.env['TERRARIUM_MANIFESTS'];
 const commentsIn = (text: string) => text.match(/#.*/g);
 

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
 import { effectsOf } from '#scene/judge/effects/effect.ts';
 import { shop } from '../../clusters/first-visit.ts';
-import { SceneStore, type SceneState } from '../../store/mirror/scene-store.ts';
-import { firstStepOf, harderFailure } from './first-offer.ts';
+import { SceneStore } from '../../store/mirror/scene-store.ts';
+import { harderFailure } from './first-offer.ts';
 import { ownFaults } from './own-faults.ts';
 
 it('powers off a worker that the shop recovers from within a minute, and then offers the other', () => {
@@ -34,18 +34,4 @@ it('powers off a worker that the shop recovers from within a minute, and then of
   const cartNode = cart?.table === 'pod' ? cart.node : '';
   expect(offerAfter(machine)?.command).toEqual({ do: 'power', machine: cartNode, on: false });
   expect(offerAfter(cartNode), "the user has just seen that one's failure").toBeUndefined();
-});
-
-it.each([
-  ['worker', 'fail'],
-  ['master', undefined],
-])('suggests for visitors to a pod on a %s: %s', (role, expected) => {
-  const ids = ['object:apps/deployments/default/hello', 'object:/services/default/hello'];
-  const scene = {
-    objects: new Set(ids),
-    pods: [{ labels: { app: 'hello' }, mark: 'ready', node: 'a' }],
-    traffic: [{ target: 'hello.default', ratePerSecond: 5 }],
-    machines: new Map([['a', { role, on: true }]]),
-  };
-  expect(firstStepOf(scene as unknown as SceneState, true)).toBe(expected);
 });

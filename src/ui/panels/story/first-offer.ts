@@ -1,5 +1,4 @@
-// What follows the first screen's buttons: the way from its Deployment to visitors, and a harder
-// failure.
+// What follows the first screen's buttons: the app to open, visitors, and a harder failure.
 import type { Entry } from '#session/protocol.ts';
 import { defineText } from '#text/text.ts';
 import { shortMachine } from '#scene/record/names.ts';
@@ -9,38 +8,12 @@ import { rankScene, type SceneState } from '../../store/mirror/scene-store.ts';
 import { parseRef, type Ref } from '#scene/model/catalog.ts';
 import { ranks } from '#scene/model/subject.ts';
 import type { Site } from '#scene/model/sites.ts';
-import { countReady, podVerdict } from '#scene/model/facts/verdicts.ts';
+import { countReady } from '#scene/model/facts/verdicts.ts';
 
 export const visitorsWay = defineText(
   'visitors.way',
   'Visitors come in through any node that passes its health check.',
 );
-
-export type FirstStep = 'expose' | 'open' | 'visit' | 'fail';
-
-/** What the example `hello` lacks next. `hasBrowsed` is whether the Browser has opened a page. */
-export function firstStepOf(
-  { objects, pods, traffic, machines }: SceneState,
-  hasBrowsed: boolean,
-): FirstStep | undefined {
-  if (!objects.has('object:apps/deployments/default/hello')) return undefined;
-
-  const pod = [...pods.values()].find(
-    (pod) => pod.labels['app'] === 'hello' && podVerdict(pod) === 'ready',
-  );
-  if (pod === undefined) return undefined;
-  // We know the port only of the example's own image.
-  if (!objects.has('object:/services/default/hello'))
-    return pod.containers[0]?.image === 'nginx' ? 'expose' : undefined;
-
-  const visitors = [...traffic.values()].filter(({ target }) => target.startsWith('hello.default'));
-  if (visitors.length === 0) return hasBrowsed ? 'visit' : 'open';
-
-  const isWhole = [...machines.values()].every(({ on }) => on);
-  const hasVisitors = visitors.some(({ ratePerSecond }) => ratePerSecond > 0);
-  const isOnWorker = machines.get(pod.node)?.role === 'worker';
-  return isWhole && hasVisitors && isOnWorker ? 'fail' : undefined;
-}
 
 const powerOffOther = defineText(
   'offer.power-off-other',

@@ -23,7 +23,6 @@ export const headings = defineTexts('map.row', {
   hiddenRows: { one: '1 row', other: '{{count}} rows' },
   notReady: '{{count}} not ready',
   addWorker: 'Add a worker',
-  reserved: 'Your app goes here',
   visitors: 'Visitors',
   visitorsOf: '{{name}} visitors',
   shopVisitors: 'Shop visitors',

@@ -1,4 +1,5 @@
 // The actions for the play button, Undo and Redo, and their keyboard shortcuts.
+import { isAutomatic } from '#actions/automatic-line.ts';
 import { startsUndoStep } from '#actions/undo-step.ts';
 import { defineText } from '#text/text.ts';
 import { say } from '../../i18n/say.ts';
@@ -71,7 +72,7 @@ export function undo(page: Page): void {
   const undone = page.run.state.moments.filter(
     ({ lane, atMs }) => (lane === 'input' || lane === 'fault') && atMs >= fromMs,
   );
-  const last = undone.at(-1);
+  const last = undone.findLast(({ sentence }) => !isAutomatic(String(sentence.params['line'])));
   const what = undone.filter(
     (each) => each === last || (each.lane === 'fault' && each.sentence.key === last?.sentence.key),
   );

@@ -101,14 +101,20 @@ export async function sendVisitors(page: Page, ref: Ref, ratePerSecond = usualRa
   const running = visitorsOf(page, ref);
   if (running !== undefined) return traffic(page, running, ratePerSecond);
 
-  const { namespace, name } = parseRef(ref);
+  const { name } = parseRef(ref);
   const service = await readService(page, ref);
   if (wasPast && service === undefined)
     return page.notices.showProblem(say(presentTexts.gone({ name })));
 
   const site = (await readSites(page)).find((each) => each.service === ref);
-  const port = (site ? parseAddress(site.target) : service?.spec?.ports?.[0])?.port ?? 80;
+  traffic(page, visitorsFor(page, ref, site, service?.spec?.ports?.[0]?.port), ratePerSecond);
+}
 
+/** The client that calls a Service, through its site if it has one. */
+export function visitorsFor(page: Page, ref: Ref, site: Site | undefined, firstPort?: number) {
+  const { namespace, name } = parseRef(ref);
+  const port = (site ? parseAddress(site.target)?.port : firstPort) ?? 80;
   const host = `${name}.${namespace}`;
-  traffic(page, { name: host, target: `${host}:${port}`, ...wayInto(page, site) }, ratePerSecond);
+
+  return { name: host, target: `${host}:${port}`, ...wayInto(page, site) };
 }

@@ -11,3 +11,11 @@ spec:
       containers:
       - name: web
         image: nginx
+---
+apiVersion: v1
+kind: Service
+metadata: {name: hello}
+spec:
+  type: NodePort
+  selector: {app: hello}
+  ports: [{port: 80}]

@@ -2,7 +2,8 @@
 // version from anywhere else has to be kept beside the editor's.
 import type { Command } from '#actions/command.ts';
 import { home } from '#actions/home.ts';
-import type { RecordedInput } from '#actions/run.ts';
+import type { RecordedInput, Run } from '#actions/run.ts';
+import type { Files } from './project.ts';
 
 export class BaseVersions {
   private readonly byPath = new Map<string, Set<string>>();
@@ -44,4 +45,13 @@ export function commandsBeyond(
 ): readonly Command[] {
   const first = inputs.findIndex(({ atMs }, at) => others[at]?.atMs !== atMs);
   return first < 0 ? [] : inputs.slice(first).map(({ command }) => command);
+}
+
+/** Of these files, the ones that are still as an upload brought them. The others are the user's work. */
+export function uneditedUploads(names: readonly string[], present: Files, run: Run | undefined) {
+  const uploads = (run?.inputs ?? []).flatMap(({ command }) =>
+    command.do === 'save' && command.isUpload ? command.files : [],
+  );
+  const uploaded = new Map(uploads.map(({ name, text }) => [name, text]));
+  return names.filter((name) => uploaded.get(name) === present[name]);
 }

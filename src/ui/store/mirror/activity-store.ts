@@ -12,7 +12,17 @@ export interface ActivityState {
   /** An older entry that the user has opened. Without one, the newest is open. */
   readonly chosen: EventId | 'none' | undefined;
   readonly outcome: Outcome;
+  /** False until the session has listed the entries of the run that is shown. */
+  readonly isListed: boolean;
 }
+
+const unlisted: ActivityState = {
+  entries: [],
+  outages: [],
+  chosen: undefined,
+  outcome: {},
+  isListed: false,
+};
 
 /** The entry of an input's event. Faults that were injected together share the first one's. */
 export const entryOf = (entries: readonly Entry[], event: EventId | undefined): Entry | undefined =>
@@ -21,17 +31,21 @@ export const entryOf = (entries: readonly Entry[], event: EventId | undefined): 
 /** `page.activity`. Components read it with `useActivity`. */
 export class ActivityStore extends Store<ActivityState> {
   constructor() {
-    super({ entries: [], outages: [], chosen: undefined, outcome: {} });
+    super(unlisted);
   }
 
   /** Adds new entries, and replaces those that have changed. */
   update(changes: readonly Entry[]): void {
-    if (changes.length === 0) return;
+    if (changes.length === 0 && this.state.isListed) return;
 
     const { entries: before, chosen } = this.state;
     const byRoot = new Map([...before, ...changes].map((entry) => [entry.root, entry]));
     const entries = [...byRoot.values()].sort((a, b) => a.root - b.root);
-    this.setState({ entries, chosen: entries.length > before.length ? undefined : chosen });
+    this.setState({
+      entries,
+      isListed: true,
+      chosen: entries.length > before.length ? undefined : chosen,
+    });
   }
 
   showOutages(outages: readonly Interval[]): void {
@@ -47,6 +61,6 @@ export class ActivityStore extends Store<ActivityState> {
   }
 
   clear(): void {
-    this.setState({ entries: [], outages: [], chosen: undefined, outcome: {} });
+    this.setState(unlisted);
   }
 }

@@ -140,7 +140,8 @@ export class Presentation {
     this.pendingFrames = [];
     this.scene.applyFrame(frames.map((frame) => frame.diff));
     this.run.showFrames(frames);
-    this.activity.update(frames.flatMap((frame) => frame.entries ?? []));
+    if (frames.some(({ entries }) => entries !== undefined))
+      this.activity.update(frames.flatMap((frame) => frame.entries ?? []));
     for (const { outages } of frames) if (outages !== undefined) this.activity.showOutages(outages);
 
     const outcome = frames.findLast((frame) => frame.outcome !== undefined)?.outcome;

@@ -352,6 +352,20 @@ export class ClusterSaver extends Store<SaverState> {
     this.save();
   }
 
+  /**
+   * Goes on in a new cluster with the same unsaved text. With `isWorthKeeping`, the one that is left
+   * keeps its record. Otherwise the new one takes its place, also in the browser's history.
+   */
+  leaveDemo(place: RunPosition, isWorthKeeping: boolean): void {
+    const record = isWorthKeeping ? this.ownership.id : undefined;
+    if (isWorthKeeping) this.switchTo(place, place, 'own');
+    else this.playback = replaying(place);
+
+    this.changeLineage({ leftDemo: { record } });
+    this.saveWork();
+    this.saveTabNote();
+  }
+
   // ------------------------------------------------------------ events in the current cluster
 
   /**

@@ -26,7 +26,7 @@ export function beginsWith(run: Run, start: Run): boolean {
 export const hasSameInputs = (a: Run, b: Run): boolean =>
   a.inputs.length === b.inputs.length && beginsWith(a, b);
 
-/** The run after one Redo: `run` plus one action and any files that it downloaded. */
+/** The run after one Redo: `run` plus one action and what the page added to it. */
 export function nextRedo(run: Run, future: RunPosition): RunPosition {
   const { inputs } = future.run;
   const next = inputs.find(

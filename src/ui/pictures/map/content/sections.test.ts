@@ -47,7 +47,7 @@ const system = [namespaceId('kube-system')];
 
 it.each<[string, Partial<MapContent>, object, string]>([
   ['kube-system/dns! traefik/lb b/web a/db', {}, {}, 'b: web a: db traefik: lb kube-system: dns!'],
-  ['traefik/lb', { reservesRow: true }, {}, 'default: reserved traefik: lb'],
+  ['traefik/lb', { reservesRow: true }, {}, 'reserved traefik: lb'],
   ['kube-system/dns', {}, {}, ''],
   ['kube-system/dns', {}, tight, ''],
   ['kube-system/dns', { involvedPods: new Set(['pod:dns']) }, {}, 'kube-system: dns'],

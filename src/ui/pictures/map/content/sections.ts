@@ -103,7 +103,7 @@ function sectionOf(
   };
 }
 
-const reserved = createRow('reserved', 'reserved', { namespace: 'default' });
+const reserved = createRow('reserved', 'reserved');
 
 /** The user's namespaces in the order in which they got their first row, and then the cluster's. */
 export function sectionsOf(content: MapContent, fit: Sharing): readonly Section[] {

@@ -387,11 +387,13 @@ describe('who gets the space', () => {
   });
 
   it.each(['first screen', 'laptop', 'tablet', 'large screen'] as const)(
-    '%s: the first Apply folds and moves nothing',
+    '%s: an Apply beside the shop folds nothing, and moves no machine',
     (name) => {
       const before = layOut(withShop([], { reservesRow: true }), sizes[name]);
       const after = layOut(withShop(['hello']), sizes[name]);
-      expect(placesOf(after)).toEqual(placesOf(before));
+      expect(after.boxes).toEqual(before.boxes);
+      expect(after.visitorsY).toBe(before.visitorsY);
+      expect(after.fit.areExtrasFolded).toBe(false);
       expect(after.headings).toHaveLength(3);
       expect(after.rowsHeight).toBeLessThanOrEqual(after.window.h);
     },

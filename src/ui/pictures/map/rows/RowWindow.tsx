@@ -12,6 +12,7 @@ import { markerHeight } from '../layout/layout.ts';
 import { useLayout } from '../map-context.ts';
 import type { MapLayout, PlacedRow } from '../layout/plan.ts';
 import { isFailing } from '../content/rows.ts';
+import { Reserved } from './Reserved.tsx';
 import { RowView, type RowOptions } from './Rows.tsx';
 import { TrayView } from './Tray.tsx';
 import { stopFor, viewAt } from '../layout/scrolling.ts';
@@ -83,6 +84,7 @@ export function RowWindow({ content, isQuiet }: WindowProps) {
   const [scrollTop, setScrollTop] = useState(0);
   useFollowUser(scroller, content);
 
+  const slot = rows.find(({ row }) => row.kind === 'reserved');
   const lastStop = stopFor(layout, rowsHeight);
   const scrollY = clamp(scrollTop, 0, lastStop);
   const { height, above, below } = viewAt(layout, scrollY);
@@ -93,6 +95,7 @@ export function RowWindow({ content, isQuiet }: WindowProps) {
         ref={scroller}
         className={`${css.window} nowheel nopan`}
         style={styleOf({ ...window, h: height })}
+        data-rows
         data-scrolls={lastStop > 0}
         data-is-scrolled={scrollY > 0}
         onScroll={({ currentTarget }) => setScrollTop(currentTarget.scrollTop)}
@@ -108,6 +111,7 @@ export function RowWindow({ content, isQuiet }: WindowProps) {
       <TrayView scrollY={scrollY} />
       <Dots scrollY={scrollY} />
       <Tokens scrollY={scrollY} />
+      {slot && <Reserved y={slot.y - scrollY} />}
       <div
         className={css.markers}
         style={styleOf({ ...window, y: bottom(window), h: markerHeight })}

@@ -9,7 +9,7 @@ import { useSay } from '../../../i18n/say.ts';
 import { useLight, usePage, useStory, useView } from '../../../store/hooks/use-page.ts';
 import { colored } from '../../../design/colored.ts';
 import { colorOf, colorOfImages } from '../content/colors.ts';
-import { bottom, pathOf, right, styleOf, type Rect } from '../layout/geometry.ts';
+import { bottom, pathOf, styleOf, type Rect } from '../layout/geometry.ts';
 import { indentOf, publicTypeOf } from '../layout/label-layout.ts';
 import { useLayout, useElementLight } from '../map-context.ts';
 import type { PlacedLine, PlacedRow } from '../layout/plan.ts';
@@ -19,7 +19,6 @@ import { usePointedRow } from './use-pointed-row.ts';
 import { Texts } from './Texts.tsx';
 import { headings, notes } from '../texts.ts';
 import { measure } from '../layout/wrap.ts';
-import { podHeight } from '../layout/cell-layout.ts';
 import css from './rows.module.css';
 import { useShownProblems } from '../../../store/hooks/shown-problems.ts';
 
@@ -240,20 +239,6 @@ function Count({ row }: { readonly row: Row }) {
   );
 }
 
-/** The place of the user's first app, across the nodes. */
-function Reserved() {
-  const say = useSay();
-  const { columns, fit } = useLayout();
-  const x = Math.min(...columns.map(({ well }) => well.x)) + 6;
-  const w = Math.max(...columns.map(({ well }) => right(well))) - 6 - x;
-
-  return (
-    <p className={css.reserved} style={styleOf({ x, y: 0, w, h: fit.podHeight ?? podHeight })}>
-      {say(headings.reserved())}
-    </p>
-  );
-}
-
 function RowLabel({
   placed: { row, y, label, frame },
   isQuiet,
@@ -264,10 +249,9 @@ function RowLabel({
   const { kind, namespace, name, object, elementId } = row;
   const light = useLight(elementId);
   const isChosen = useView((view) => object !== undefined && view.selected === object.id);
-  if (label.w === 0) return null;
+  if (label.w === 0 || kind === 'reserved') return null;
 
   const style = styleOf({ ...label, y: label.y - y });
-  if (kind === 'reserved') return <Reserved />;
   if (kind === 'coming')
     return (
       <p className={css.coming} style={{ ...style, height: 'auto' }}>

@@ -1,0 +1,58 @@
+// The first screen's part of the map: the empty slot's buttons, and the demo's fade.
+import type { ReactNode } from 'react';
+import { defineTexts } from '#text/text.ts';
+import { Demo } from '../clusters/leave-demo.ts';
+import { Button } from '../design/Button.tsx';
+import { useSay } from '../i18n/say.ts';
+import { useDemoPhase } from '../panels/activity/DemoNotes.tsx';
+import { ApplyButton } from '../panels/editor/FileControls.tsx';
+import { useOpenFile } from '../panels/editor/open-file.ts';
+import { SlotContent } from '../pictures/map/rows/Reserved.tsx';
+import { usePage } from '../store/hooks/use-page.ts';
+import css from './first-screen.module.css';
+
+const texts = defineTexts('first-screen', {
+  invitation: 'Now run your own app.',
+  promise: 'It gets a cluster of its own, without the demo.',
+  apply: 'Apply {{name}}',
+  startEmpty: 'Start empty',
+});
+
+function Slot() {
+  const page = usePage();
+  const say = useSay();
+  const hasPromise = useDemoPhase() !== 'none';
+  const name = useOpenFile().file.path.split('/').at(-1) ?? '';
+
+  return (
+    <div className={css.slot}>
+      <p>
+        <b>{say(texts.invitation())}</b> {hasPromise && <span>{say(texts.promise())}</span>}
+      </p>
+      <div>
+        <ApplyButton kind="primary" choice="apply-first">
+          {say(texts.apply({ name }))}
+        </ApplyButton>
+        {hasPromise && (
+          <Button
+            kind="quiet"
+            onClick={() => page.errors.catch(page.part(Demo).leave())}
+            data-start-empty
+          >
+            {say(texts.startEmpty())}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+const slot = <Slot />;
+
+export function FirstScreen({ children }: { readonly children: ReactNode }) {
+  return (
+    <div className={css.screen} data-demo={useDemoPhase()}>
+      <SlotContent value={slot}>{children}</SlotContent>
+    </div>
+  );
+}

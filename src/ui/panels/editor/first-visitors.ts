@@ -1,0 +1,63 @@
+// Sends visitors to a cluster's first app as soon as it answers, so that a failure has something to cost.
+import type { Command } from '#actions/command.ts';
+import { isFollowUp } from '#actions/undo-step.ts';
+import { isSystemNamespace } from '#scene/model/application.ts';
+import { parseRef } from '#scene/model/catalog.ts';
+import type { Site } from '#scene/model/sites.ts';
+import type { Page } from '../../store/page.ts';
+import { takeOffer } from '../../store/commands/actions.ts';
+import { visitorsFor } from '../../store/commands/requests.ts';
+
+const ratePerSecond = 5;
+
+/** An add-on's own Services aren't the app's. */
+const frontDoorOf = ({ apps }: Page): Site | undefined =>
+  apps.state.sites.find(({ service }) => !isSystemNamespace(parseRef(service).namespace));
+
+/** Ask before an Apply. Visitors that were stopped don't come back, and an app that already answers gets none. */
+export function awaitsFirstVisitors(page: Page): boolean {
+  const { can, lesson, saver } = page;
+  const isFreePlay = can.showActivity && lesson.state.phase === 'list';
+  const hadVisitors = saver.place?.run.inputs.some(({ command }) => command.do === 'traffic');
+  // Until a new cluster is shown, the sites are the last one's.
+  const isAnswering = saver.isPlaceShown && frontDoorOf(page)?.isReady === true;
+
+  return isFreePlay && hadVisitors === false && !isAnswering;
+}
+
+/**
+ * Call as soon as the run has accepted the Apply of `line`. `finished` resolves after its add-ons.
+ * Any other input, an Undo or another cluster ends the wait.
+ */
+export function sendFirstVisitors(page: Page, line: string, finished: Promise<void>): void {
+  const { apps, errors, run, session } = page;
+  let isDue = false;
+
+  const check = (): void => {
+    // A command would take the user out of the past, or end their skip.
+    const { playhead, isSkipping } = run.state;
+    const isWatching = ['live', 'trailing'].includes(playhead.kind) && !isSkipping;
+    const site = frontDoorOf(page);
+    if (!isDue || !isWatching || site?.isReady !== true) return;
+
+    stop();
+
+    const visitors = visitorsFor(page, site.service, site);
+    const command: Command = { do: 'traffic', ...visitors, ratePerSecond, isAutomatic: true };
+    errors.catch(takeOffer(page, { command }, false));
+  };
+
+  // After an add-on with CRDs, the page runs the line again, without its file.
+  const isPartOfApply = (command: Command): boolean =>
+    isFollowUp(command) || (command.do === 'run' && command.line === line && !command.file);
+
+  const subscriptions = [
+    apps.subscribe(check),
+    run.subscribe(check),
+    session.onInput(({ command }) => isPartOfApply(command) || stop()),
+    session.onRestart(() => stop()),
+  ];
+  const stop = (): void => subscriptions.forEach((unsubscribe) => unsubscribe());
+
+  errors.catch(finished.then(() => apps.refresh()).then(() => (isDue = true)));
+}
