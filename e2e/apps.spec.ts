@@ -152,15 +152,12 @@ test('a call is added and removed by hand @long', async ({ terrarium, page }) =>
   await expect(terrarium.terminal).toContainText('"stand-in.terrarium/calls":"catalog"');
 });
 
-test('the demo shop stays beside your own app, and one click removes it @long', async ({
+test('two namespaces stay open side by side while there is room @long', async ({
   terrarium,
   page,
 }) => {
   await terrarium.open('?view=apps');
   await terrarium.type('kubectl create deployment mine --image=ngnix');
-  await expect(page.locator('[data-health]')).toHaveText('Can’t pull the image for mine');
+  await expect(page.locator('[data-health]')).toContainText('Can’t pull the image for mine');
   await expect(terrarium.object('Namespace//shop')).toHaveAttribute('data-look', 'open');
-  await page.locator('[data-remove-demo]').click();
-  await expect(terrarium.object('Namespace//shop')).toHaveCount(0);
-  await expect(page.locator('[data-health]')).toHaveText('Can’t pull the image for mine');
 });

@@ -26,9 +26,7 @@ for (const suggestions of [[], ['expose', 'open', 'visit']])
 
     await press();
     await expect(outcome).toContainText('Without a quorum');
-    await expect(outcome).toContainText(
-      suggestions.length > 0 ? 'All 3 pods of hello' : 'demo shop',
-    );
+    await expect(outcome).toContainText(/All \d pods of .* are Ready/);
     await expect(outcome).toBeInViewport({ ratio: 1 });
     await expect(picture.locator('[data-member][data-state="running"]')).toHaveCount(1);
     await expect(picture).toContainText('1 of 3; needs 2');

@@ -178,22 +178,9 @@ test('the inspector shows what matters about each part, in whole words @long', a
 test.describe('on a first visit', () => {
   test.use({ storageState: { cookies: [], origins: [] } });
 
-  test('the visitors have a chart, and one click removes the demo @long', async ({
-    terrarium,
-    page,
-  }) => {
+  test('the visitors have a chart @long', async ({ terrarium, page }) => {
     await terrarium.open();
     await terrarium.machine('traffic').click();
     await expect(page.locator('[data-inspector] [data-lane]')).toBeInViewport();
-    await terrarium.view('apps');
-    await terrarium.panel('terminal');
-    await terrarium.type('kubectl create deployment mine --image=nginx');
-    await terrarium.goOn();
-    await page.locator('[data-remove-demo], [data-remove-hidden-demo]').last().click();
-    await terrarium.goOn();
-    await terrarium.speed(10);
-    await expect(terrarium.object('Namespace//shop')).toHaveCount(0, { timeout: 60_000 });
-    await expect(terrarium.object('Deployment/default/mine')).toBeVisible();
-    await expect(page.locator('[data-health]')).toHaveAttribute('data-health', 'well');
   });
 });

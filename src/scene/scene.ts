@@ -58,13 +58,12 @@ import { FaultLog } from './record/fault-log.ts';
 import { valueAt } from './record/series.ts';
 import { TimelineRecorder } from './judge/availability/recorder.ts';
 import { Visits } from './record/visits.ts';
-import { rankRecords } from './model/subject.ts';
 
 export interface SceneSetup {
   readonly epochMs: number;
   readonly machines: readonly MachineRecord[];
-  /** Whether the page leaves the demo shop out of its pictures. */
-  readonly hidesDemo?: boolean;
+  /** What the page leaves out of its pictures, and so out of a fault's story and cost. */
+  readonly hiddenNamespace?: string | undefined;
   /** Processes that are already running when the scene starts observing. */
   readonly processes: readonly {
     readonly machine: string;
@@ -88,7 +87,7 @@ export class Scene {
   readonly lastChange = new LastChange();
   readonly observations = new Observations();
   readonly faults = new FaultLog();
-  readonly visits = new Visits();
+  readonly visits: Visits;
   readonly timeline: TimelineRecorder;
   private readonly failedRequests = new FailedRequests(this.trace);
   private readonly log = new EventLog();
@@ -129,11 +128,12 @@ export class Scene {
   /** Counts events other than idle background activity. */
   interesting = 0;
   private forgottenMs = 0;
-  private readonly hidesDemo: boolean;
+  private readonly hiddenNamespace: string | undefined;
   private latestMoment: { key: string; infrastructure: Infrastructure } | undefined;
 
   constructor(setup: SceneSetup) {
-    this.hidesDemo = setup.hidesDemo ?? false;
+    this.hiddenNamespace = setup.hiddenNamespace;
+    this.visits = new Visits(this.hiddenNamespace);
     this.store = new SceneStore();
     this.moments = new Moments(this.trace);
 
@@ -141,7 +141,7 @@ export class Scene {
     this.timeline = new TimelineRecorder(store, keys, trace);
     this.effects = new EffectLog(
       { trace, store, keys, observations, requests, faults, visits },
-      this.hidesDemo,
+      this.hiddenNamespace,
     );
     this.stories = new Stories(this.effects, trace, (at) => this.snapshot(at.atMs, at.event));
     this.stored = new StoreReducer(this.keys);
@@ -241,7 +241,7 @@ export class Scene {
     visited?.counts.addFailed(data.sentMs, owner, stop?.place ?? placeOfError(data.error));
     this.observations.countLost(event.atMs, data.name, stop, owner);
     if (call !== undefined)
-      this.timeline.seeFailedCall(data.sentMs, call, this.visits.isPrimary(data.name, event.atMs));
+      this.timeline.seeFailedCall(data.sentMs, call, this.visits.isShown(data.name));
   }
 
   private startVisits(
@@ -257,8 +257,7 @@ export class Scene {
     const service = /^\d/.test(target)
       ? (this.applicationAt(atMs).serviceNamed(target) ?? { namespace: '', name: target })
       : serviceOfTarget(target);
-    const isDemo = rankRecords(this.store.records()).isDemo(service);
-    this.visits.start(client, { ...service, isDemo }, ratePerSecond, atMs);
+    this.visits.start(client, service, ratePerSecond, atMs);
     this.visits.routes.set(client, entrance?.route?.object);
 
     // A change of rate restarts the client, so this compares with the rate before that.
@@ -544,6 +543,7 @@ export class Scene {
       (machine, program) => this.observations.findChange(atMs, machine, program),
       this.context.epochMs,
       atMs,
+      this.hiddenNamespace,
     );
     this.latestMoment = { key, infrastructure };
     return infrastructure;
@@ -580,7 +580,7 @@ export class Scene {
       files: this.files,
       faults: this.faults,
       visits: this.visits,
-      hidesDemo: this.hidesDemo,
+      hiddenNamespace: this.hiddenNamespace,
       requests: this.requests,
       infrastructureAt: (time) => this.infrastructureAt(time),
       applicationAt: (time) => this.applicationAt(time),

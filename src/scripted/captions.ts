@@ -76,7 +76,7 @@ export function describeResult(
       return parts.length > 0 ? { ...part, text: { ...text, parts } } : undefined;
     }
 
-    // What was deleted is no longer drawn, and may include the demo's pods.
+    // What was deleted is no longer drawn, and may include other apps' pods.
     if (topic === 'deletion' && countsPods(sentence)) return undefined;
 
     const names = String(params['names']).split(', ');

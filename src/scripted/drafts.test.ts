@@ -582,7 +582,7 @@ test('a rollout names both of its limits, and shows its versions', async () => {
   expect(new Set(images).size).toBe(2);
 });
 
-test("a drain has its budget on the row, and doesn't count the shop", async () => {
+test("a drain has its budget on the row, and doesn't count the system's pods", async () => {
   const draft = await draftOf(
     [
       ...saveAndApply(workload('Deployment', 'clock', slowProbe)),
@@ -591,6 +591,7 @@ test("a drain has its budget on the row, and doesn't count the shop", async () =
       typed('kubectl uncordon w1-k8s'),
     ],
     5,
+    { run: newRun('ha') },
   );
   const row = draft.recording.frames[0]?.details?.rows[rowId('Deployment', 'default', 'clock')];
 
@@ -600,7 +601,7 @@ test("a drain has its budget on the row, and doesn't count the shop", async () =
   expect(captionOf(draft.recording, 'chapter-eviction')).toContain('PodDisruptionBudget clock');
   expect(captionOf(draft.recording, 'result')).toContain('clock');
   expect(draft.recording.stops.map(({ caption }) => caption).join()).not.toMatch(
-    /shop|web|cart|catalog|coredns|and \d (more|other)/,
+    /coredns|and \d (more|other)/,
   );
 });
 
@@ -715,14 +716,14 @@ test("a draft has the user's layer and open row, from the entry that they choose
   expect(recording.frames.at(-1)?.step).toBe(1);
 });
 
-test("a workload that has the name of one of the demo's is the one that is drawn", async () => {
+test('a workload that has the name of one in another namespace is the one that is drawn', async () => {
   const { recording } = await draftOf([typed('kubectl create deploy web --image=nginx')], 10);
   const { rows } = recording.frames.at(-1)?.staging.focus.narrowed ?? {};
 
   expect(rows).toEqual(['object:Deployment/default/web']);
 });
 
-test("visitors that follow a fault are in its draft, and the demo's aren't counted with them", async () => {
+test('visitors that follow a fault are in its draft', async () => {
   const { outline, recording } = await draftOf(
     [
       typed(
@@ -735,7 +736,10 @@ test("visitors that follow a fault are in its draft, and the demo's aren't count
   );
 
   expect(outline.first.command.do).toBe('power');
-  expect(planMap(recording, 680).shots.at(-1)?.content.visitorIds).toEqual(['traffic:own']);
+  expect(planMap(recording, 680).shots.at(-1)?.content.visitorIds).toEqual([
+    'traffic:web.shop',
+    'traffic:own',
+  ]);
 });
 
 test("an earlier input's chapter comes before what it has made possible", async () => {

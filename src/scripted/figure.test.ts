@@ -322,7 +322,7 @@ test("each step counts its own visitors' failures", () => {
     for (const frame of frames) if (frame.step <= step) applyDiff(table, frame.diff);
 
     const traffic = [...table.values()].filter((each) => each.table === 'traffic');
-    return visitorsOutcome(traffic, undefined).failed;
+    return visitorsOutcome(traffic).failed;
   };
 
   expect([1, 2, 3].map((step) => failedAfter(step) > 0)).toEqual([false, true, false]);

@@ -31,8 +31,8 @@ function litBy(shown: ShownRequest, isApps: boolean): readonly ElementId[] {
 
 /** Apps would draw the same requests by itself, and give the path away at the first stop. */
 const withoutCalls = memoizeByIdentity((apps: Apps): Apps => {
-  const hasVisitors = apps.spaces.some(
-    ({ nodes, isDemo }) => !isDemo && nodes.some(({ kind }) => kind === 'Visitors'),
+  const hasVisitors = apps.spaces.some(({ nodes }) =>
+    nodes.some(({ kind }) => kind === 'Visitors'),
   );
 
   return hasVisitors ? apps : { ...apps, rates: {}, dropped: {} };

@@ -117,7 +117,7 @@ it('names the status of an nginx without its index page', () => {
   const traffic = [...bench.live.scene.store.records()].filter((each) => each.table === 'traffic');
   const { steps = [], costs } = entriesOf(bench.live).at(-1) ?? {};
   const told = [...bench.apps().health.line, ...steps.map(({ sentence }) => sentence)];
-  expect(visitorsOutcome(traffic, undefined)).toMatchObject({ code: 403, codePercent: 100 });
+  expect(visitorsOutcome(traffic)).toMatchObject({ code: 403, codePercent: 100 });
   expect(costs).toMatchObject([{ failed: 0, code: 403 }]);
   expect(told.map((each) => say('en', each)).filter((each) => each.includes('site'))).toEqual([
     'site responded with HTTP 403',

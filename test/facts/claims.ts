@@ -15,8 +15,6 @@ export interface Moment {
 type Params = Sentence['params'];
 type Claim = (params: Params, moment: Moment) => boolean;
 
-export const demo = ['web', 'catalog', 'cart'];
-
 const listIn = (names: unknown) => String(names).split(', ');
 const machinesIn = ({ names, name, machines, machine }: Params) =>
   listIn(names ?? name ?? machines ?? machine).map((each) => each.replace(/^([mw]\d)$/, '$1-k8s'));
@@ -53,8 +51,7 @@ const hasNoLeader: Claim = ({ program }, moment) =>
 
 /** Where a sentence has only `ready`, it claims that those pods serve. A shortened list can't be checked. */
 const countsPods: Claim = ({ names, ready, serving = ready, wanted }, { oracle }) => {
-  const workloads = names === undefined ? demo : listIn(names);
-  const pods = oracle.podsOf(...workloads);
+  const pods = oracle.podsOf(...listIn(names));
   const isReport = ready === undefined || ready === pods.filter(isReady).length;
   const isFact = wanted !== undefined && serving === pods.filter(oracle.isServing).length;
   return (isReport && isFact) || String(names).includes('+');
@@ -71,8 +68,9 @@ const losesSome: Claim = (_, { oracle }) =>
   oracle.seconds.slice(-4).some(({ failed }) => failed > 0);
 
 const countsRunning: Claim = ({ count }, { oracle }) => {
-  const namespace = oracle.hasOwnApp ? 'default' : 'shop';
-  const pods = oracle.pods.filter((pod) => isActive(pod) && pod.metadata.namespace === namespace);
+  const pods = oracle.pods.filter(
+    (pod) => isActive(pod) && ['default', 'shop'].includes(pod.metadata.namespace ?? ''),
+  );
   return count === pods.filter(oracle.isRunning).length;
 };
 
@@ -83,7 +81,6 @@ export const claims: Readonly<Record<string, Claim>> = {
   'workload.podNotReady': countsPods,
   'workload.bothReady': countsPods,
   'workload.differs': countsPods,
-  'workload.demoReady': countsPods,
   'workload.notServing': servesNothing,
   'health.podsRun': countsRunning,
 
@@ -118,9 +115,9 @@ export const claims: Readonly<Record<string, Claim>> = {
   'explain.obstacle.noQuorum': both(countsMembers, storesNothing),
   'health.changes': hasQuorum,
 
-  'health.demo.all': answersAll,
-  'health.demo.some': losesSome,
-  'health.demo.none': answersNone,
+  'health.service.all': answersAll,
+  'health.failures.some': losesSome,
+  'health.failures.none': answersNone,
 };
 
 /** The single sentences in one that may be joined. */

@@ -6,7 +6,6 @@ import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
 import { summarizeStops } from '#scene/judge/diagnosis/place-words.ts';
 import { parseAction } from '#scene/tell/story/testing/play.ts';
 import { say } from '#scene/tell/story/testing/words.ts';
-import { busiestWorker } from '#scene/tell/story/workers.ts';
 import { Activity } from '#session/playback/activity.ts';
 import { newRun, shopRun } from '#session/run/opening.ts';
 import { readScreen } from './screen.ts';
@@ -47,7 +46,7 @@ function open(run = { ...newRun('default'), equipped: true }) {
       each.table === 'pod' && each.name.startsWith(name) ? each.node : [],
     );
 
-  return { bench, after, records, nodesOf };
+  return { bench, after, nodesOf };
 }
 
 const postgres = { image: 'postgres:16', env: [{ name: 'POSTGRES_PASSWORD', value: 'example' }] };
@@ -67,13 +66,13 @@ function workload(
   });
 }
 
-it('tells one story about the shop, until the user brings an app', () => {
-  const { bench, after, records, nodesOf } = open({ ...shopRun(), equipped: false });
+it('tells of the shop like any other app, also beside one of the user’s', () => {
+  const { bench, after } = open({ ...shopRun(), equipped: false });
   after(25);
   after(10, 'kubectl apply -f - < hello.yaml');
 
   const lost = after(15, 'off w2-k8s');
-  expect(lost.health).toBe('Some shop requests fail: w2 is powered off');
+  expect(lost.health).toBe('Some web requests fail: w2 is powered off');
   expect(lost.places.toSorted()).toEqual(['CoreDNS', 'catalog', 'web']);
   expect([lost.rows, lost.badges]).toEqual([[], ['', 'Not noticed yet']]);
   expect(lost.sentence).toContain('so Services keep sending requests');
@@ -82,10 +81,9 @@ it('tells one story about the shop, until the user brings an app', () => {
   bench.run('kubectl delete deployment hello');
   bench.apply(workload('mine', { image: 'nginx' }, { pod: { nodeName: 'w1-k8s' } }));
   after(10);
-  expect([busiestWorker(records())]).toEqual(nodesOf('mine'));
   expect(after(15, 'off w1-k8s')).toMatchObject({
-    costs: [],
-    rows: [expect.stringMatching(/^mine/)],
+    costs: [expect.anything()],
+    rows: expect.arrayContaining([expect.stringMatching(/^mine/), expect.stringMatching(/^cart/)]),
   });
 });
 

@@ -68,7 +68,7 @@ it('lists what blocks a pod now first, and blames a lost worker for neither', ()
   );
   expect(rules.slice(0, 3)).toEqual(['node-lost', 'no-node-fits', 'missing-reference']);
   expect(problems[2]?.evidence).toBeUndefined();
-  expect(health).toBe('Some shop requests fail: w2 is powered off');
+  expect(health).toBe('Some web requests fail: w2 is powered off');
   expect(outcomes[1]).not.toContain('docs');
 });
 
@@ -110,7 +110,7 @@ it('blames a wrong port in a ConfigMap, and names it first', () => {
 
 it('fails the visitors without Service catalog, also in pods that start later', () => {
   const { health } = after([`${shop} delete svc catalog && ${shop} delete pod -l app=web`, 40]);
-  expect(health).toBe('All shop requests fail: web can’t resolve catalog');
+  expect(health).toBe('All web requests fail: web can’t resolve catalog');
 });
 
 it('counts no downtime for a pod that only looks unready without the load balancer', () => {

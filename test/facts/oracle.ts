@@ -48,11 +48,6 @@ export class Oracle {
     return this.list(/^\/registry\/(deployments|statefulsets)\/(default|shop)\//);
   }
 
-  /** Whether the user has a workload beside the demo. */
-  get hasOwnApp(): boolean {
-    return this.list(/^\/registry\/(deployments|statefulsets|cronjobs)\/default\//).length > 0;
-  }
-
   /** Whether the pod belongs to a Job that a CronJob created. */
   isOfCronJob({ metadata }: Pod): boolean {
     const key = `/registry/jobs/${metadata.namespace}/${metadata.ownerReferences?.[0]?.name}`;

@@ -15,6 +15,7 @@ import type {
   WaitRecord,
 } from '../record/records.ts';
 import { separates, cutOffBy, sidesOf } from '../record/network-rules.ts';
+import { serviceOfTarget } from '#wire/address.ts';
 import type { LoggedFault } from '../record/fault-log.ts';
 import { listOf, shortMachine } from '../record/names.ts';
 import type { Offer } from './offer.ts';
@@ -113,6 +114,8 @@ export class Infrastructure {
     private readonly findChange: FindChange = () => 0,
     epochMs = 0,
     atMs = 0,
+    /** What the page leaves out of its pictures. Nothing is said about its visitors. */
+    readonly hiddenNamespace?: string,
   ) {
     this.nowMs = epochMs + atMs;
     this.epochMs = epochMs;
@@ -123,8 +126,10 @@ export class Infrastructure {
     this.boots = records
       .filter((each) => each.table === 'wait')
       .filter(({ reason }) => reason === 'boot');
-    this.traffic = records.filter((record) => record.table === 'traffic');
     this.connections = records.filter((record) => record.table === 'connection');
+    this.traffic = records
+      .filter((record) => record.table === 'traffic')
+      .filter(({ target }) => serviceOfTarget(target).namespace !== hiddenNamespace);
     this.folders = records.filter((record) => record.table === 'folder');
     this.processes = records
       .filter((record) => record.table === 'process')

@@ -286,7 +286,7 @@ function frontDoorFirst(app: Application, sites: readonly Site[]): readonly Site
       .map(({ service, basis }) => basis !== 'guessed' && service?.ref),
   );
 
-  const isDemo = ({ service }: Site) => Number(rankApplication(app).isDemo(parseRef(service)));
+  const isHidden = ({ service }: Site) => Number(rankApplication(app).isHidden(parseRef(service)));
   const isDeadEnd = ({ service }: Site) => Number(app.catalog.find(service) === undefined);
   const isBelowRoot = ({ entrance }: Site) => Number((entrance?.route?.path ?? '/') !== '/');
   const isCalled = ({ service }: Site) => Number(called.has(service));
@@ -294,7 +294,7 @@ function frontDoorFirst(app: Application, sites: readonly Site[]): readonly Site
 
   return sites.toSorted(
     (a, b) =>
-      isDemo(a) - isDemo(b) ||
+      isHidden(a) - isHidden(b) ||
       ways.indexOf(a.way) - ways.indexOf(b.way) ||
       isDeadEnd(a) - isDeadEnd(b) ||
       isBelowRoot(a) - isBelowRoot(b) ||
@@ -303,7 +303,7 @@ function frontDoorFirst(app: Application, sites: readonly Site[]): readonly Site
   );
 }
 
-/** The user's own come before the demo's. */
+/** The likeliest front door is first. */
 export const sitesOf = memoizeByIdentity((app: Application): readonly Site[] => {
   const { catalog } = app;
   const routes = [

@@ -24,8 +24,8 @@ import type { Infrastructure } from './infrastructure.ts';
 export interface History {
   /** The date at virtual time 0, in milliseconds since 1970. */
   readonly epochMs: number;
-  /** Whether the page leaves the demo shop out of its pictures. */
-  readonly hidesDemo?: boolean;
+  /** What the page leaves out of its pictures. */
+  readonly hiddenNamespace?: string | undefined;
   readonly keys: KeyStore;
   readonly log: EventLog;
   readonly files: FileLog;
@@ -132,14 +132,14 @@ export class Snapshot {
     return faults.length > 0 && !faults.some((fault) => isActiveAt(fault, this.atMs));
   }
 
-  /** Whether the page speaks of this traffic client. The demo's gives way to the user's own. */
-  isPrimary(client: string): boolean {
-    return this.history.visits.isPrimary(client, this.atMs);
+  /** Whether the page speaks of this traffic client. */
+  isShown(client: string): boolean {
+    return this.history.visits.isShown(client);
   }
 
   /** What the user cares about at this moment. */
   get ranking(): Ranking {
-    return (this.ranked ??= rankRecords(this.everyRecord(), this.history.hidesDemo));
+    return (this.ranked ??= rankRecords(this.everyRecord(), this.history.hiddenNamespace));
   }
 
   get infrastructure(): Infrastructure {

@@ -1,34 +1,20 @@
 // What the user cares about. Sentences, captions, countdowns, forecasts and drafts all choose their
-// subject by this ranking, and nothing else decides what the demo shop (`api/add-ons/shop.ts`) is.
-import { joinSentences } from '#text/formats.ts';
-import { defineText, type Sentence } from '#text/text.ts';
+// subject by this ranking.
 import { matchesMap } from '#api/meta/labels.ts';
 import { memoizeByIdentity } from '#lib/memoize.ts';
 import { serviceOfTarget } from '#wire/address.ts';
 import { shortList } from '../record/names.ts';
 import type { ObjectRecord, PodRecord, SceneRecord, TrafficRecord } from '../record/records.ts';
-import { isOwn, isSystemNamespace, type Application } from './application.ts';
-
-/** Where the demo is installed. A namespace of this name isn't always the demo: ask `isDemo`. */
-export const demoNamespace = 'shop';
-const demoWorkloads = ['web', 'catalog', 'cart'];
-/** The first screen's example. It isn't yet an app of the user's own. */
-const exampleKey = 'default/hello';
-const demoImagePrefix = 'example.com/shop/';
+import { isSystemNamespace, type Application } from './application.ts';
 
 /** Most important first. What the input itself names comes before all of these. */
-export const ranks = { visited: 0, own: 1, visitedDemo: 2, demo: 3, system: 4 } as const;
+export const ranks = { visited: 0, own: 1, system: 2, hidden: 3 } as const;
 export type Rank = (typeof ranks)[keyof typeof ranks];
 
 /** A record, a catalog's entry, an object's metadata or a parsed ref. */
 export interface Named {
   readonly namespace?: string | undefined;
   readonly name?: string | undefined;
-}
-
-/** A workload outside the cluster's own namespaces, with the image of its first container. */
-interface Installed extends Named {
-  readonly image?: string | undefined;
 }
 
 const keyOf = ({ namespace, name }: Named): string => `${namespace}/${name}`;
@@ -39,59 +25,28 @@ export const isBuiltIn = ({ namespace = '', name }: Named): boolean =>
 
 /** The order of a cluster's objects at one moment. Its functions can be passed on by themselves. */
 export class Ranking {
-  /** `background` means that the user has moved on to workloads of their own. */
-  readonly demo: 'absent' | 'alone' | 'background';
-  /** Whether a fault's story includes the demo. It does until the user brings an app, or sends visitors to one. */
-  readonly isDemoInStory: boolean;
   private readonly visited: ReadonlySet<string>;
 
-  /**
-   * `visited` are the Services that have visitors, with their pods and those pods' workloads. A demo that
-   * the page hides is in no story.
-   */
+  /** `visited` are the Services that have visitors, with their pods and those pods' workloads. */
   constructor(
-    workloads: readonly Installed[] = [],
     visited: readonly Named[] = [],
-    readonly hidesDemo = false,
+    private readonly hiddenNamespace?: string,
   ) {
-    const shop = workloads.filter(({ namespace }) => namespace === demoNamespace);
-    const hasDemoImage = shop.some(({ image }) => image?.startsWith(demoImagePrefix));
-    // Once the user adds a workload to the shop, it's their application.
-    const isUntouched = shop.every(({ name = '' }) => demoWorkloads.includes(name));
-
-    if (hasDemoImage && isUntouched)
-      this.demo = workloads.length > shop.length ? 'background' : 'alone';
-    else this.demo = 'absent';
     this.visited = new Set(visited.map(keyOf));
-
-    const hasOwnApp = workloads.some((each) => !shop.includes(each) && keyOf(each) !== exampleKey);
-    const hasOwnVisitors = visited.some(({ namespace }) => namespace !== demoNamespace);
-    this.isDemoInStory = this.demo !== 'absent' && !hidesDemo && !hasOwnApp && !hasOwnVisitors;
   }
 
-  readonly isDemo = ({ namespace }: Named): boolean =>
-    namespace === demoNamespace && this.demo !== 'absent';
-
-  /** Whether it's the demo's, which the map may have folded away for the user's own app. */
-  readonly isBackgroundDemo = (object: Named): boolean =>
-    this.isDemo(object) && this.demo !== 'alone';
-
-  /** Whether it's the demo's, and the page draws nothing of that. */
-  readonly isHidden = (object: Named): boolean => this.hidesDemo && this.isDemo(object);
+  /** Whether it's in the namespace that the page leaves out of its pictures. */
+  readonly isHidden = ({ namespace }: Named): boolean =>
+    namespace !== undefined && namespace === this.hiddenNamespace;
 
   readonly rankOf = (object: Named): Rank => {
-    const isVisited = this.visited.has(keyOf(object));
-    if (this.isDemo(object)) return isVisited ? ranks.visitedDemo : ranks.demo;
-    if (isVisited) return ranks.visited;
+    if (this.isHidden(object)) return ranks.hidden;
+    if (this.visited.has(keyOf(object))) return ranks.visited;
     return isBuiltIn(object) ? ranks.system : ranks.own;
   };
 
   /** A comparator that puts what matters most first. */
   readonly compare = (a: Named, b: Named): number => this.rankOf(a) - this.rankOf(b);
-
-  /** Says where these objects are, if all of them are in the demo and that is in the background. */
-  readonly locate = (sentence: Sentence, objects: readonly Named[]): Sentence =>
-    objects.length > 0 && objects.every(this.isBackgroundDemo) ? inDemoShop(sentence) : sentence;
 }
 
 const visitedServices = (traffic: readonly TrafficRecord[]) =>
@@ -100,16 +55,10 @@ const visitedServices = (traffic: readonly TrafficRecord[]) =>
   );
 
 /** The ranking for the scene's records. It reads them all, so don't call it for each object. */
-export function rankRecords(all: Iterable<SceneRecord>, hidesDemo = false): Ranking {
+export function rankRecords(all: Iterable<SceneRecord>, hiddenNamespace?: string): Ranking {
   const records = [...all];
   const objects = records.filter((each) => each.table === 'object');
   const pods = records.filter((each) => each.table === 'pod');
-
-  // A pod from `kubectl run -it` is a tool for exploring, not an application.
-  const workloads = [
-    ...objects.filter(({ image }) => image !== undefined),
-    ...pods.filter(({ isInteractive }) => !isInteractive),
-  ].filter((each) => each.owner === null && isOwn(each));
 
   const services = visitedServices(records.filter((each) => each.table === 'traffic'));
   const behind = services.flatMap((service) => {
@@ -127,26 +76,20 @@ export function rankRecords(all: Iterable<SceneRecord>, hidesDemo = false): Rank
   };
 
   const owners = ownersOf(behind);
-  return new Ranking(
-    workloads,
-    [...services, ...behind, ...owners, ...ownersOf(owners)],
-    hidesDemo,
-  );
+  return new Ranking([...services, ...behind, ...owners, ...ownersOf(owners)], hiddenNamespace);
 }
 
 /** The same for an application, which may be a plan or a file, and so have no records. */
 export const rankApplication = memoizeByIdentity((app: Application): Ranking => {
-  const workloads = app.workloads
-    .filter(isOwn)
-    .filter(({ kind, spec }) => kind !== 'Pod' || !spec.containers.some(({ stdin }) => stdin))
-    .map(({ namespace, name, spec }) => ({ namespace, name, image: spec.containers[0]?.image }));
-
   const services = visitedServices(app.infrastructure.traffic);
   const behind = services
     .flatMap(({ namespace, name }) => app.catalog.get('Service', namespace, name) ?? [])
     .flatMap((service) => app.selectedBy(service));
 
-  return new Ranking(workloads, [...services, ...behind, ...behind.flatMap(({ pods }) => pods)]);
+  return new Ranking(
+    [...services, ...behind, ...behind.flatMap(({ pods }) => pods)],
+    app.infrastructure.hiddenNamespace,
+  );
 });
 
 /** What a fault leaves of a workload's or a Service's pods. */
@@ -156,11 +99,11 @@ interface Loss {
 }
 
 /**
- * A comparator. Within the user's app, and within the demo, a part that loses all of its pods comes
- * first, because the visited part probably needs it.
+ * A comparator. Within the user's app, a part that loses all of its pods comes first,
+ * because the visited part probably needs it.
  */
 export function worstLossFirst(a: Loss, b: Loss): number {
-  const ownerOf = ({ rank }: Loss) => Number(rank > ranks.own) + Number(rank > ranks.demo);
+  const ownerOf = ({ rank }: Loss) => Math.max(rank, ranks.own);
   return ownerOf(a) - ownerOf(b) || Math.sign(a.left) - Math.sign(b.left) || a.rank - b.rank;
 }
 
@@ -170,7 +113,7 @@ export interface Mention {
   readonly rank?: Rank | undefined;
 }
 
-/** A comparator for what a story names and draws. The demo's and the system's keep their order. */
+/** A comparator for what a story names and draws. The system's keep their order. */
 export function usersFirst(a: Pick<Mention, 'rank'>, b: Pick<Mention, 'rank'>): number {
   const placeOf = ({ rank = ranks.own }: typeof a) => Math.min(rank, ranks.own + 1);
   return placeOf(a) - placeOf(b);
@@ -188,11 +131,3 @@ export function listByRank(mentions: readonly Mention[]): string {
   const named = own.slice(0, 2);
   return [...named, `+${own.length + others.length - named.length}`].join(', ');
 }
-
-const demoShop = defineText('subject.demo', 'Demo shop');
-
-/** Labels a sentence as the demo's. It keeps its key, which links quote. */
-export const inDemoShop = (sentence: Sentence): Sentence => ({
-  ...joinSentences([demoShop(), sentence], ' · '),
-  key: sentence.key,
-});

@@ -6,7 +6,6 @@ export interface Visited {
   /** '' if the target is an address that belongs to no Service. `name` is then that address. */
   readonly namespace: string;
   readonly name: string;
-  readonly isDemo: boolean;
   readonly sinceMs: number;
   /** Requests per second, of all of its clients. */
   readonly rate: Series<number>;
@@ -19,6 +18,8 @@ export class Visits {
   readonly routes = new Map<string, string | undefined>();
   private readonly clients = new Map<string, { visited: Visited; ratePerSecond: number }>();
 
+  constructor(private readonly hiddenNamespace?: string) {}
+
   /** What the traffic client with this name visits, or last visited. */
   of(client: string): Visited | undefined {
     return this.clients.get(client)?.visited;
@@ -26,13 +27,13 @@ export class Visits {
 
   start(
     client: string,
-    { namespace, name, isDemo }: Pick<Visited, 'namespace' | 'name' | 'isDemo'>,
+    { namespace, name }: Pick<Visited, 'namespace' | 'name'>,
     ratePerSecond: number,
     atMs: number,
   ): void {
     let visited = this.all.find((each) => each.namespace === namespace && each.name === name);
     if (visited === undefined) {
-      visited = { namespace, name, isDemo, sinceMs: atMs, rate: [], counts: new RequestCounts() };
+      visited = { namespace, name, sinceMs: atMs, rate: [], counts: new RequestCounts() };
       this.all.push(visited);
     }
 
@@ -45,16 +46,16 @@ export class Visits {
     if (visited !== undefined) this.start(client, visited, 0, atMs);
   }
 
-  /** What the page speaks of at a virtual time: the user's own apps once one has visitors, and the demo until then. */
-  primaryAt(atMs: number): readonly Visited[] {
-    const visited = this.all.filter(({ sinceMs }) => sinceMs <= atMs);
-    const own = visited.filter(({ isDemo }) => !isDemo);
-    return own.length > 0 ? own : visited;
+  /** The Services that the page speaks of, of those that have had visitors by a virtual time. */
+  shownAt(atMs: number): readonly Visited[] {
+    return this.all.filter(
+      ({ namespace, sinceMs }) => sinceMs <= atMs && namespace !== this.hiddenNamespace,
+    );
   }
 
-  isPrimary(client: string, atMs: number): boolean {
+  isShown(client: string): boolean {
     const visited = this.of(client);
-    return visited === undefined || this.primaryAt(atMs).includes(visited);
+    return visited === undefined || visited.namespace !== this.hiddenNamespace;
   }
 
   private recordRate(visited: Visited, atMs: number): void {

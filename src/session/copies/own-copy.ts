@@ -5,9 +5,9 @@ import type { PersistentVolume, Pod } from '#api/generated/core-v1.ts';
 import { printYaml } from '#lang/yaml/print-yaml.ts';
 import type { SavedFile } from '#kernel/world.ts';
 import { sameData } from '#scene/record/diff.ts';
-import { demoNamespace } from '#scene/model/subject.ts';
 import { isWorthCopying, portable, type Copied } from './copied-object.ts';
 import type { LiveRun } from '../run/live-run.ts';
+import { demoNamespace } from '../run/opening.ts';
 import type { ClusterCopy } from './load-copy.ts';
 
 /** A copy of a simulated cluster. `loadCopy` converts it into a run. */

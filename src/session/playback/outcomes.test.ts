@@ -40,21 +40,19 @@ function open(run: Run = { ...shopRun(), inputs: [] }) {
   return { bench, activity, after, shownAt };
 }
 
-it("follows a lost worker through the user's app, and describes an earlier moment as it was", () => {
+it('follows a lost worker in one sentence, and describes an earlier moment as it was', () => {
   const { bench, after, shownAt } = open();
   after(10, 'kubectl apply -f - < hello.yaml');
 
   const lost = after(5, 'off w2-k8s');
   const lostMs = bench.live.nowMs;
-  expect(lost.text).toMatch(
-    /still lists w2 as Ready. hello, catalog and web .* 5 of 8 pods serving/,
-  );
+  expect(lost.text).toMatch(/still lists w2 as Ready.$/);
   expect(lost.first).toMatchObject({
     name: 'clocks',
-    pod: { name: expect.stringMatching(/^hello-/) },
+    pod: { name: expect.stringMatching(/^catalog-/) },
   });
   expect(after(60).text).toContain('when their toleration runs out');
-  expect(after(300).text).toMatch(/replaced those pods.*All \d pods of .* are Ready/);
+  expect(after(300).text).toMatch(/replaced those pods on other nodes.$/);
 
   const back = after(20, 'on w2-k8s');
   expect(back.text).toMatch(/w2 is back.*aren't moved to it/);
@@ -85,7 +83,7 @@ it('goes from the election to the Lease, but only while there is a quorum', () =
   });
 
   const lost = after(5, 'off {etcd}');
-  expect(lost.text).toMatch(/1 of 3 members. Without a quorum.*All 6 of the demo shop/);
+  expect(lost.text).toMatch(/1 of 3 members. Without a quorum.*All 6 pods of/);
   expect(after(10, 'on {off}')).toMatchObject({ first: { name: 'election' }, next: undefined });
 });
 
@@ -114,7 +112,7 @@ it('gives the reason for a rejection, although the rest of the file was stored',
     expect(after(seconds).text).toContain('unknown field "spec.replica"');
 });
 
-it("doesn't take the user's own namespace shop for the demo", () => {
+it('gives each visited Service its own cost', () => {
   const { bench, activity, after } = open(newRun('default'));
   bench.run('kubectl create namespace shop');
   for (const namespace of ['shop', 'default']) {
@@ -130,7 +128,7 @@ it("doesn't take the user's own namespace shop for the demo", () => {
 
   after(5);
   after(10, 'off w2-k8s');
-  expect(activity.all.at(-1)?.costs).toMatchObject([{ isDemo: false }, { isDemo: false }]);
+  expect(activity.all.at(-1)?.costs).toMatchObject([{ service: 'web' }, { service: 'web' }]);
 });
 
 it('gives a badge only to the latest change', () => {
@@ -154,7 +152,7 @@ it("keeps a deleted Service's problem beside a lost worker, and blames its succe
   after(5, 'traffic web.shop:80 5');
   after(20, 'kubectl -n shop delete service cart');
   after(70, 'off w3-k8s');
-  expect(healthLine()).toEqual(['All shop requests fail: web can’t resolve cart']);
+  expect(healthLine()).toEqual(['All web requests fail: web can’t resolve cart']);
   expect(rules()).toEqual(['lookup-fails', 'node-lost']);
 
   after(60, 'kubectl -n shop expose deployment cart --port=80');

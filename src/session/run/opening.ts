@@ -30,6 +30,9 @@ export function newRun(preset: PresetName, seed = 1, nodes?: number): Run {
     : { ...run, start: 'stored' };
 }
 
+/** Where the first visit's run has the demo shop. */
+export const demoNamespace = 'shop';
+
 /** The first visit's run: the demo shop, which has just begun to get visitors. */
 export function shopRun(seed = 1): Run {
   const command = {

@@ -236,7 +236,7 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
   const result = useActivity(({ outcome }) =>
     motion?.isOver && outcome.root === motion.root ? outcome.sentence : undefined,
   );
-  const { can, scene } = usePage();
+  const { can } = usePage();
   const isReplay = useIsReplay();
   const isSkipping = useRun((run) => run.isSkipping);
   const isToldByCard = useIsToldByCard();
@@ -261,7 +261,7 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
   if (subject === 'countdown' && wait !== undefined)
     return (
       <p className={css.sentence} data-spoken>
-        {say(describeWait(wait, scene.state))}
+        {say(describeWait(wait))}
       </p>
     );
 

@@ -78,7 +78,7 @@ export function playRun(
       isWide() &&
       page.can.keepSpareWorld &&
       (run.nodes ?? run.shape?.workers ?? 0) <= maxNodesWithSpare,
-    hidesDemo: page.scene.hidden !== undefined,
+    hiddenNamespace: page.scene.hidden?.name,
     untilMs: options.untilMs,
     defersDownload: options.defersDownload ?? false,
   });

@@ -3,7 +3,6 @@
 import type { Run } from '#actions/run.ts';
 import type { Snapshot } from '../storage/saved-cluster.ts';
 import { isBuiltIn } from '#scene/model/subject.ts';
-import { rankScene } from '../store/mirror/scene-store.ts';
 import type { Page } from '../store/page.ts';
 
 /** The page script's file name contains a hash of its contents. */
@@ -63,13 +62,9 @@ function outline(page: Page): Pick<Snapshot, 'workloads' | 'thumbnail'> {
   const nodes = [...machines.values()]
     .filter(({ role }) => role === 'master' || role === 'worker')
     .slice(0, most.machines);
-  const { isBackgroundDemo } = rankScene(page.scene.state);
   const workloads = [...objects.values(), ...pods.values()].filter(
     (each) =>
-      (each.table === 'pod' || each.image !== undefined) &&
-      each.owner === null &&
-      !isBuiltIn(each) &&
-      !isBackgroundDemo(each),
+      (each.table === 'pod' || each.image !== undefined) && each.owner === null && !isBuiltIn(each),
   );
 
   return {

@@ -1,5 +1,6 @@
 // The page as one object (decision 21). It owns the connection to the worker and all state.
 // Components get it from `usePage`, and other functions take it as their first parameter.
+import { demoNamespace } from '#session/run/opening.ts';
 import { say } from '../i18n/say.ts';
 import { parseAddress, type Address } from './address/address.ts';
 import { ApiProxyStore } from './connection/api-proxy.ts';
@@ -102,7 +103,7 @@ export class Page {
       onBranch: () => this.notices.showNews(say(savedTexts.branched())),
     });
     this.settings = new SettingsStore(this.storage, options.settings);
-    this.scene = new SceneStore(this.address.embed?.hidesDemo);
+    this.scene = new SceneStore(this.address.embed?.hidesDemo ? demoNamespace : undefined);
 
     // Each of these uses the fields listed in its `Dependencies`, so it must come after them.
     this.view = new ViewStore(this.address, situationOf(this));

@@ -26,7 +26,6 @@ import {
   type Wire,
 } from '../../model/apps/graph.ts';
 import { currentDrops, findBlockedService } from '../../model/causes/policy-check.ts';
-import { rankApplication } from '../../model/subject.ts';
 import { disksOf } from '../../model/apps/disks.ts';
 import { findNearMiss } from '../../model/apps/near-miss.ts';
 import type { Rate } from '../../model/observations.ts';
@@ -126,12 +125,7 @@ class GraphBuilder {
           ({ name, isSystem, nodes, unused }) =>
             nodes.length > 0 || (!isSystem && (unused.length > 0 || name !== 'default')),
         )
-        .sort(
-          (a, b) =>
-            Number(a.isSystem) - Number(b.isSystem) ||
-            Number(a.isDemo) - Number(b.isDemo) ||
-            ascending(a.name, b.name),
-        ),
+        .sort((a, b) => Number(a.isSystem) - Number(b.isSystem) || ascending(a.name, b.name)),
       disks: disksOf(catalog),
       rates: Object.fromEntries(this.rates),
       dropped: Object.fromEntries(this.dropped),
@@ -339,7 +333,6 @@ class GraphBuilder {
     return {
       name,
       isSystem,
-      isDemo: rankApplication(this.app).isBackgroundDemo({ namespace: name }),
       nodes: all,
       wires: [...wires.values()]
         .filter(({ from, to }) => nodes.has(from) && nodes.has(to))

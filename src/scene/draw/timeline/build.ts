@@ -1,5 +1,4 @@
 // Builds the timeline for a range from what was recorded. It shows states and counts, and claims no causes.
-import { defineTexts, verbatim } from '#text/text.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { Moments } from '../../record/moments.ts';
 import type { Interval } from '../../record/request-counts.ts';
@@ -7,7 +6,6 @@ import type { SceneStore } from '../../record/scene-store.ts';
 import { changesOf } from '../../judge/effects/effect.ts';
 import { isSystemNamespace } from '../../model/application.ts';
 import { parseRef } from '../../model/catalog.ts';
-import { rankRecords, type Ranking } from '../../model/subject.ts';
 import { findCosts, findDisruptions, type CostSources } from './costs.ts';
 import { findFlags } from './flags.ts';
 import { planAxis } from './folds.ts';
@@ -19,11 +17,9 @@ import type {
   TimelineQuestion,
 } from '../../judge/availability/timeline.ts';
 import type { TimelineRecorder, WorkloadTrack } from '../../judge/availability/recorder.ts';
-import { failureLane, requestLane, runsIn, type RequestAxis } from './request-lanes.ts';
+import { requestLane, runsIn } from './request-lanes.ts';
 import { changesIn } from '../../judge/availability/spans.ts';
-import { readyLane, workloadGroup } from './workload-group.ts';
-
-const texts = defineTexts('timeline', { demo: 'shop (demo)' });
+import { workloadGroup } from './workload-group.ts';
 
 export interface TimelineSources extends CostSources {
   readonly timeline: TimelineRecorder;
@@ -65,30 +61,6 @@ function clamp({ fromMs, toMs }: Interval, run: Interval): Interval {
   const endMs = Math.min(run.toMs, Math.ceil(toMs / 1000) * 1000);
   const startMs = Math.min(Math.max(run.fromMs, fromMs), endMs - 1000);
   return { fromMs: Math.max(0, Math.floor(startMs / 1000) * 1000), toMs: endMs };
-}
-
-/** The demo in one group, so that it's there without competing with the user's app. */
-function demoGroup(
-  { visits, timeline }: TimelineSources,
-  range: Interval,
-  axis: RequestAxis,
-  { isDemo }: Ranking,
-): Group {
-  const primary = visits.primaryAt(range.toMs);
-  const visited = visits.all.filter(isDemo);
-  const workloads = [...timeline.workloads.values()].flatMap((track) => {
-    const { namespace, name } = parseRef(track.ref);
-    return isDemo({ namespace }) ? { ...readyLane(range, track), name: verbatim(name) } : [];
-  });
-  const requests = visited.filter((each) => !primary.includes(each));
-
-  return {
-    id: 'demo',
-    title: texts.demo(),
-    isNotable: false,
-    summary: failureLane(visited[0], range),
-    lanes: [...requests.map((each) => requestLane(each, axis, [])), ...workloads],
-  };
 }
 
 const isSystemWorkload = ({ ref }: WorkloadTrack): boolean =>
@@ -136,13 +108,10 @@ export function buildTimeline(
   const isChosen = (name: string) => lanes?.includes(name) ?? true;
   const chosen = [...recorder.workloads.values()].filter(({ ref }) => isChosen(parseRef(ref).name));
   const tracks = chosen.filter((track) => !isSystemWorkload(track));
-  const ranking = rankRecords(store.records());
-  const own = tracks.filter(({ ref }) => !ranking.isDemo(parseRef(ref)));
-  const foldsDemo = lanes === undefined && own.length > 0 && own.length < tracks.length;
 
   const machines = [...store.records()].filter((record) => record.table === 'machine');
   const context = { range, faults: sources.faults.all, machines, recorder, maxRows };
-  const listed = [...(foldsDemo ? own : tracks), ...findInvolved(sources, flags, chosen)];
+  const listed = [...tracks, ...findInvolved(sources, flags, chosen)];
   const moreWorkloads = listed.length - maxWorkloads;
   const workloads = listed
     .slice(-maxWorkloads)
@@ -157,7 +126,7 @@ export function buildTimeline(
     workloads.length > fewWorkloads || (hasFault && lanes === undefined);
   const groups = [...others.filter(leads), ...workloads, ...others.filter((each) => !leads(each))];
 
-  const visited = isChosen('requests') ? visits.primaryAt(range.toMs) : [];
+  const visited = isChosen('requests') ? visits.shownAt(range.toMs) : [];
   const changes = [
     ...flags.map(({ atMs }) => atMs),
     ...groups.flatMap((group) => changesIn([group.summary, ...group.lanes], range)),
@@ -170,7 +139,6 @@ export function buildTimeline(
 
   const disruptions = [...findDisruptions(sources, flags, nowMs).values()];
   const requests = visited.map((each) => requestLane(each, { ...axis, bars, nowMs }, disruptions));
-  if (foldsDemo) groups.push(demoGroup(sources, range, { ...axis, bars, nowMs }, ranking));
 
   return {
     ...axis,

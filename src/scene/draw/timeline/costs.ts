@@ -5,8 +5,8 @@
 // 2. a cost of zero, if it stopped pods or injected a fault and every request still succeeded,
 // 3. the failures that followed it but have no known cause, marked `isMeanwhile`.
 //
-// Invariants: every failed request is in exactly one cost, except the demo's once it has left
-// the story. A cost of zero covers only requests that are too old to still fail.
+// Invariants: every failed request is in exactly one cost, except in a hidden namespace.
+// A cost of zero covers only requests that are too old to still fail.
 import { definedFields } from '#lib/defined-fields.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { FaultLog } from '../../record/fault-log.ts';
@@ -27,7 +27,6 @@ import { append } from '#lib/collections.ts';
 export interface Cost extends Interval {
   /** The name of the visited Service. */
   readonly service: string;
-  readonly isDemo: boolean;
   readonly failed: number;
   /** Where the failed requests stopped, the most frequent place first. */
   readonly stops?: readonly Stopped[];
@@ -96,7 +95,7 @@ export function findDisruptions(
   return disruptions;
 }
 
-function costOfRuns({ name, isDemo, counts }: Visited, parts: readonly Loss[]): Cost {
+function costOfRuns({ name, counts }: Visited, parts: readonly Loss[]): Cost {
   const runs = joinRuns(parts);
   const totals = runs.map((run) => counts.between(run));
   const sent = sumOf(totals, (each) => each.ok + each.failed);
@@ -104,7 +103,6 @@ function costOfRuns({ name, isDemo, counts }: Visited, parts: readonly Loss[]): 
 
   return {
     service: name,
-    isDemo,
     fromMs: runs[0]?.fromMs ?? 0,
     toMs: runs.at(-1)?.toMs ?? 0,
     failed,
@@ -124,10 +122,6 @@ function findLaterLoss(sources: CostSources, { counts }: Visited, root: EventId)
   return joinRuns(later, Infinity)[0];
 }
 
-/** Nobody expects a rollout of their own app to affect the demo shop. */
-const threatensDemo = (sources: CostSources, root: EventId): boolean =>
-  sources.effects.get(root)?.hasStoppedDemoPod ?? faultsOf(sources, root).length > 0;
-
 /** The costs by input. An input without any is left out. */
 export function findCosts(
   sources: CostSources,
@@ -139,29 +133,22 @@ export function findCosts(
   const roots = new Set(inputs.map(({ root }) => root));
   const disruptions = findDisruptions(sources, inputs, nowMs);
 
-  for (const visited of visits.all) {
-    // Requests are counted by the second, so an interval's first second is judged by its end.
-    // The primary Services are the user's, or the demo's until the user's have visitors.
-    const isPrimary = ({ fromMs }: Interval) => visits.primaryAt(fromMs + 1000).includes(visited);
-    const isTold = (root: EventId, interval: Interval) =>
-      (visited.isDemo ? sources.effects.get(root)?.tellsDemo : undefined) ?? isPrimary(interval);
+  for (const visited of visits.shownAt(nowMs)) {
     const owned = new Map<EventId, Loss[]>();
     const unexplained = new Map<EventId, Loss[]>();
     for (const loss of visited.counts.losses) {
       const owner = entryRootOf(sources, loss.owner);
       const preceding = inputs.findLast(({ atMs }) => atMs < loss.fromMs + 1000) ?? inputs[0];
       const root = roots.has(owner) ? owner : (preceding?.root ?? 0);
-      if (isTold(root, loss)) append(roots.has(owner) ? owned : unexplained, root, loss);
+      append(roots.has(owner) ? owned : unexplained, root, loss);
     }
 
     for (const [root, runs] of owned) append(costs, root, costOfRuns(visited, runs));
     for (const [root, span] of disruptions) {
       const { ok, failed } = visited.counts.between(span);
-      const isNews = isTold(root, span) && (!visited.isDemo || threatensDemo(sources, root));
-      if (isNews && !owned.has(root) && failed === 0 && ok > 0)
+      if (!owned.has(root) && failed === 0 && ok > 0)
         append(costs, root, {
           service: visited.name,
-          isDemo: visited.isDemo,
           ...span,
           failed,
           sent: ok,
@@ -178,8 +165,8 @@ export function findCosts(
   return costs;
 }
 
-/** When the user's app, or else the demo, lost requests. */
+/** When a visited app lost requests. */
 export function findOutages(visits: Visits, nowMs: number): readonly Interval[] {
-  const runs = joinRuns(visits.primaryAt(nowMs).flatMap(({ counts }) => counts.losses));
+  const runs = joinRuns(visits.shownAt(nowMs).flatMap(({ counts }) => counts.losses));
   return runs.map(({ fromMs, toMs }) => ({ fromMs, toMs }));
 }

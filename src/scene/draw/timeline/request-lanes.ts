@@ -10,12 +10,10 @@ import {
 import type { FailureRun, Interval } from '../../record/request-counts.ts';
 import { valueAt } from '../../record/series.ts';
 import type { Visited } from '../../record/visits.ts';
-import type { RequestLane, StateLane } from '../../judge/availability/timeline.ts';
-import { edgesOf, spansOf } from '../../judge/availability/spans.ts';
+import type { RequestLane } from '../../judge/availability/timeline.ts';
 
 const texts = defineTexts('timeline.requests', {
   rate: { zero: 'stopped', one: '1 per second', other: '{{count}} per second' },
-  failed: '{{failed, number}} failed',
 });
 
 export interface RequestAxis extends Interval {
@@ -76,15 +74,4 @@ export function requestLane(
     isFailing: (runs.at(-1)?.toMs ?? 0) > axis.nowMs - longestRequestMs,
     runs: [...runs, ...joinRuns(clean, 0)].sort((a, b) => a.fromMs - b.fromMs),
   };
-}
-
-/** The same in one quiet line, for the demo once the user's own app has visitors. */
-export function failureLane(visited: Visited | undefined, range: Interval): StateLane {
-  const runs = visited === undefined ? [] : runsIn(visited, range);
-  const spans = spansOf(range, edgesOf(runs), (atMs) => {
-    const run = runs.find(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs);
-    return { tone: 'plain', labels: run ? [texts.failed({ failed: run.failed })] : [] } as const;
-  });
-
-  return { kind: 'states', id: 'demo', spans };
 }

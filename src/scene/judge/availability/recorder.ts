@@ -192,13 +192,13 @@ export class TimelineRecorder {
     if (track !== undefined) record((track.preStop ??= []), atMs, isRunning || undefined);
   }
 
-  /** `isPrimary` is false for the demo's visitors, once the user's app has its own. */
-  seeFailedCall(sentMs: number, { address, failure }: FailedCall, isPrimary: boolean): void {
+  /** `isShown` is false for the visitors of a hidden namespace. */
+  seeFailedCall(sentMs: number, { address, failure }: FailedCall, isShown: boolean): void {
     const track = this.byAddress.get(address.host);
     const { mark = 'terminating' } = track?.states.at(-1)?.value ?? {};
     if (track === undefined) return;
 
-    if (isPrimary) track.workload.hasLostRequests = true;
+    if (isShown) track.workload.hasLostRequests = true;
     if (failure.kind !== 'closed-port' && failure.kind !== 'unused-address') return;
 
     if (mark === 'terminating') track.strayMs ??= sentMs;

@@ -33,7 +33,7 @@ const texts = defineTexts('failing-requests', {
 /** An app whose requests keep failing, and why. */
 export interface FailingApp {
   readonly problem: Problem;
-  /** "All shop requests fail: Service cart has no endpoints". It has no trailing period. */
+  /** "All web requests fail: Service cart has no endpoints". It has no trailing period. */
   readonly sentence: Sentence;
 }
 

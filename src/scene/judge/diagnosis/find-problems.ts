@@ -482,13 +482,12 @@ export function examine(app: Application, youngMs = settlingMs, applied = rules)
   };
 
   const settled = found.filter((each) => !isYoung(each));
-  const isOfDemo = ({ object }: Problem) =>
-    Number(rankApplication(app).isBackgroundDemo(parseRef(object)));
+  const isHidden = ({ object }: Problem) => Number(rankApplication(app).isHidden(parseRef(object)));
   const problems = blockersFirst(
     foldWaiting(app, foldFailingRequests(mergeSteps(mergeGroups(settled)))),
   )
     .map((each) => toProblem(app, each))
-    .sort((a, b) => levels.indexOf(a.level) - levels.indexOf(b.level) || isOfDemo(a) - isOfDemo(b));
+    .sort((a, b) => levels.indexOf(a.level) - levels.indexOf(b.level) || isHidden(a) - isHidden(b));
 
   return { problems, hasYoung: settled.length < found.length };
 }

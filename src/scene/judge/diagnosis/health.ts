@@ -50,7 +50,6 @@ const responds = defineText('health.service.all', {
   other: 'Services {{names}} are responding',
 });
 const respondsWith = defineText('health.responds-with', '{{names}} responded with HTTP {{code}}');
-const demoResponds = defineText('health.demo.all', 'The demo shop is responding');
 
 /** The state of the whole cluster at one moment. It is plain data. */
 export interface ClusterHealth {
@@ -121,12 +120,9 @@ function findUnsettledWorkload(app: Application): Sentence | undefined {
 }
 
 /** Whether the visitors get responses, with a sentence that names what they visit. */
-function describeTraffic(
-  app: Application,
-  includesDemo: boolean,
-): { answered: Answered; sentence?: Sentence } {
-  const visited = visitedApps(app).filter(({ isDemo }) => includesDemo || !isDemo);
-  const answered = measureAnswers(app, (target) => visited.some((each) => each.target === target));
+function describeTraffic(app: Application): { answered: Answered; sentence?: Sentence } {
+  const visited = visitedApps(app);
+  const answered = measureAnswers(app);
   if (answered === 'unmeasured') return { answered };
 
   const failing = visited.find((each) => each.answered !== 'all');
@@ -139,8 +135,6 @@ function describeTraffic(
     if (code !== undefined)
       return { answered, sentence: respondsWith({ names: service?.name ?? target, code }) };
   }
-
-  if (visited.every(({ isDemo }) => isDemo)) return { answered, sentence: demoResponds() };
 
   const services = new Set(visited.map(({ service, target }) => service ?? { name: target }));
   return { answered, sentence: responds(nameSome([...services])) };
@@ -156,9 +150,9 @@ function isOnlyOfWorkers({ infrastructure }: Application, { object }: Problem): 
   return affected.length > 0 && affected.every(({ role }) => role === 'worker');
 }
 
-/** The user's workloads that a fault of the cluster has stopped. They matter more than the demo's visitors. */
+/** The user's workloads that a fault of the cluster has stopped. They matter more than another app's success. */
 function describeStopped(app: Application, fault: Problem, problems: readonly Problem[]) {
-  if (!isClusterProblem(fault) || rankApplication(app).demo !== 'background') return undefined;
+  if (!isClusterProblem(fault)) return undefined;
 
   const hit = usersWorkloads(app).filter(
     ({ ref }) => fault.affects.includes(ref) && !problems.some(({ object }) => object === ref),
@@ -187,15 +181,6 @@ function describeEffect(
   if (judgeChanges(app) === 'work' && !isOnlyOfWorkers(app, first)) return texts.changes();
   return runningPods > 0 && traffic.answered === 'unmeasured'
     ? texts.podsRun({ count: runningPods })
-    : undefined;
-}
-
-/** What follows the reason why requests fail. */
-function describeBesides(app: Application, { problem }: FailingApp, all: readonly Problem[]) {
-  if (judgeChanges(app) === 'fail') return texts.blocked();
-
-  return visitedApps(app).every(({ isDemo }) => isDemo)
-    ? describeStopped(app, problem, all)
     : undefined;
 }
 
@@ -252,14 +237,8 @@ export function evaluateHealth(
 ): ClusterHealth {
   const serious = problems.filter(({ level }) => level !== 'note');
   const first = failingApp?.problem ?? serious[0];
-  // Beside the user's own workloads, the demo is mentioned only if it keeps failing, or for a fault of the cluster.
-  const includesDemo =
-    rankApplication(app).demo === 'alone' ||
-    failingApp !== undefined ||
-    (first !== undefined && isClusterProblem(first));
-
   const changes = judgeChanges(app);
-  const measured = describeTraffic(app, includesDemo);
+  const measured = describeTraffic(app);
   const { answered, sentence: traffic } = measured;
   const own = usersWorkloads(app);
   const count = sumOf(own, (each) => workloadFacts(app, each).running);
@@ -275,11 +254,9 @@ export function evaluateHealth(
     const isStopped = first.level === 'broken' && own.some(isLasting) && servesNothing;
     const isBlocked = changes === 'fail' && first.level === 'broken';
     const state = isBlocked || isStopped || answered === 'none' ? 'down' : 'degraded';
-    const effect = failingApp
-      ? describeBesides(app, failingApp, serious)
-      : describeEffect(app, serious, measured, count);
-    const headline =
-      failingApp?.sentence ?? rankApplication(app).locate(first.headline, [parseRef(first.object)]);
+    const besides = changes === 'fail' ? texts.blocked() : undefined;
+    const effect = failingApp ? besides : describeEffect(app, serious, measured, count);
+    const headline = failingApp?.sentence ?? first.headline;
     // Problems can share a headline, such as one that names every lost node.
     const otherProblems = serious.filter((each) => !sameJson(each.headline, first.headline)).length;
 

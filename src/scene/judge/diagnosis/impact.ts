@@ -185,7 +185,7 @@ function forecastApi(records: readonly SceneRecord[], machine: string): Sentence
 }
 
 /**
- * One sentence for each Service that loses an endpoint. The user's come before the demo's and the
+ * One sentence for each Service that loses an endpoint. The user's come before the
  * system's, and among each of these, the worst loss is first.
  */
 function forecastServices(
@@ -196,7 +196,7 @@ function forecastServices(
     .filter((each) => each.table === 'pod')
     .filter(factsOfRecords(records).isServing);
 
-  const { rankOf, locate } = rankRecords(records);
+  const { rankOf } = rankRecords(records);
   const losses = records
     .filter((record) => record.table === 'object')
     .filter(({ kind }) => kind === 'Service')
@@ -209,7 +209,7 @@ function forecastServices(
 
   return losses.sort(worstLossFirst).map(({ service, left, all }) => {
     const text = left === 0 ? forecastTexts['no-endpoint'] : forecastTexts.endpoints;
-    return locate(text({ name: service.name, left, all }), [service]);
+    return text({ name: service.name, left, all });
   });
 }
 

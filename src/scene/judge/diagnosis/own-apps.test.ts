@@ -115,17 +115,15 @@ it('names the subject of the health line', () => {
   ]);
   expect(lineAfter(30)).toBe('All pods are ready');
   bench.run('kubectl create pdb cart -n shop --selector=app=cart --min-available=1');
-  expect(lineAfter(5)).toBe(
-    'A PodDisruptionBudget blocks node drains. The demo shop is responding',
-  );
+  expect(lineAfter(5)).toBe('A PodDisruptionBudget blocks node drains. Service web is responding');
   bench.run('kubectl run mine --image=ngnix');
   expect(lineAfter(10)).toBe('Can’t pull the image for mine');
   for (const machine of ['w1-k8s', 'w2-k8s'])
     bench.live.perform({ do: 'power', machine, on: false });
-  expect(lineAfter(6)).toBe('All shop requests fail: w1 and w2 are powered off');
+  expect(lineAfter(6)).toBe('All web requests fail: w1 and w2 are powered off');
   expect(bench.apps().health.otherProblems).toBeGreaterThan(0);
   bench.run('kubectl delete pod mine --force');
-  expect(lineAfter(1)).toBe('All shop requests fail: w1 and w2 are powered off');
+  expect(lineAfter(1)).toBe('All web requests fail: w1 and w2 are powered off');
 });
 
 it('says that DNS is down when CoreDNS is scaled to 0', () => {

@@ -3,7 +3,6 @@ import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Service } from '#api/generated/core-v1.ts';
 import type { Entry } from '../../model/catalog.ts';
 import type { LostRequests } from '../../model/observations.ts';
-import { rankApplication } from '../../model/subject.ts';
 import type { Application } from '../../model/application.ts';
 import type { TrafficRecord, PodRecord } from '../../record/records.ts';
 import { sumOf } from '../../record/request-counts.ts';
@@ -13,11 +12,6 @@ import { factsOf } from '../../model/facts/facts.ts';
 const failureTexts = defineTexts('health.failures', {
   some: 'Some {{name}} requests fail',
   none: 'All {{name}} requests fail',
-});
-
-const demoTexts = defineTexts('health.demo', {
-  some: 'Some shop requests fail',
-  none: 'All shop requests fail',
 });
 
 /** How many of the visitors' requests get a response. `unmeasured`: no requests are being sent. */
@@ -111,30 +105,23 @@ export function lostRequestsTo(
 export interface VisitedApp {
   readonly target: string;
   readonly service: Entry<Service> | undefined;
-  readonly isDemo: boolean;
   readonly answered: Exclude<Answered, 'unmeasured'>;
 }
 
-/** The user's apps that have visitors, or else the demo. */
+/** The apps that have visitors. */
 export function visitedApps(app: Application): readonly VisitedApp[] {
   const targets = new Set(app.infrastructure.traffic.map(({ target }) => target));
-  const all = [...targets].flatMap((target) => {
+  return [...targets].flatMap((target) => {
     const service = app.serviceNamed(target);
-    const isDemo = service !== undefined && rankApplication(app).isDemo(service);
     const answered = measureAnswers(app, (each) => each === target);
-    return answered === 'unmeasured' ? [] : { target, service, isDemo, answered };
+    return answered === 'unmeasured' ? [] : { target, service, answered };
   });
-
-  const own = all.filter(({ isDemo }) => !isDemo);
-  return own.length > 0 ? own : all;
 }
 
-/** "All shop requests fail", without a period. */
-export function describeFailures({ target, service, isDemo, answered }: VisitedApp): Sentence {
+/** "All web requests fail", without a period. */
+export function describeFailures({ target, service, answered }: VisitedApp): Sentence {
   const share = answered === 'none' ? 'none' : 'some';
-  // Visitors to another of the demo's Services aren't the shop's customers.
-  const isShop = isDemo && service?.name === 'web';
-  return isShop ? demoTexts[share]() : failureTexts[share]({ name: service?.name ?? target });
+  return failureTexts[share]({ name: service?.name ?? target });
 }
 
 /**

@@ -21,7 +21,7 @@ import type { FailedCall } from '../../model/causes/failed-requests.ts';
 import { kindOf, type TracedEvent } from '../../record/describe-event.ts';
 import type { ObjectChange } from '../../record/reducers/etcd.ts';
 import { parseRef, refOf, type Ref } from '../../model/catalog.ts';
-import { demoNamespace, Ranking, rankRecords, ranks } from '../../model/subject.ts';
+import { Ranking, rankRecords, ranks } from '../../model/subject.ts';
 import { ApiRequests, type Stores } from './api-requests.ts';
 import {
   createsWorkload,
@@ -61,7 +61,6 @@ interface Input extends Recording {
   readonly routings: Routing[];
   readonly laterEffects: Effect[];
   readonly unblocked: Map<Recording, Effect>;
-  readonly ranking: Ranking;
   networkEffects: number;
   shellEffects: number;
   printedLength: number;
@@ -93,14 +92,11 @@ const bookkeeping = ['endpoints', 'ipaddresses', 'ranges', 'controllerrevisions'
 /** A later input can break these, even if no input created them. */
 const routingResources = /^(pods|services|endpointslices)$/;
 
-function withRank(effect: Effect, ranking: Ranking, tellsDemo = false): Effect {
-  const { rankOf, isBackgroundDemo } = ranking;
+function withRank(effect: Effect, { rankOf }: Ranking): Effect {
   const { data, object = '', workload = object } = effect;
   const subject = data.type === 'traffic' ? serviceOfTarget(data.target) : parseRef(workload);
   const rank = rankOf(subject);
-  return rank === ranks.own
-    ? effect
-    : { ...effect, rank, isBackgroundDemo: !tellsDemo && isBackgroundDemo(subject) };
+  return rank === ranks.own ? effect : { ...effect, rank };
 }
 
 /** What components report about their work. These are recorded unconditionally. */
@@ -216,7 +212,7 @@ export class EffectLog {
 
   constructor(
     private readonly stores: Stores,
-    private readonly hidesDemo = false,
+    private readonly hiddenNamespace?: string,
   ) {
     const { store, faults, observations } = stores;
     this.suspects = new Suspects(store, faults);
@@ -251,10 +247,9 @@ export class EffectLog {
   begin(root: TraceEvent): void {
     if (root.data.type === 'shell.line')
       this.commands.set(`${root.machine}/${root.process}`, root.id);
-    this.ranking = rankRecords(this.stores.store.records(), this.hidesDemo);
+    this.ranking = rankRecords(this.stores.store.records(), this.hiddenNamespace);
     this.inputs.set(root.id, {
       root,
-      ranking: this.ranking,
       effects: [],
       laterEffects: [],
       unblocked: new Map(),
@@ -290,7 +285,6 @@ export class EffectLog {
       this.inputs.set(root.id, last);
     else this.begin(root);
     this.latestFault = this.inputs.get(root.id);
-    if (this.latestFault) this.latestFault.tellsDemo ??= this.ranking.isDemoInStory;
     this.latestFaultEvent = root.id;
     if (root.data.type === 'machine.added')
       this.joining.set(refOf('Node', '', root.machine), root.id);
@@ -375,7 +369,7 @@ export class EffectLog {
   /** An outage without a known cause goes to the latest input, if that is recent, as "Meanwhile". */
   private seeTraffic(event: TraceEvent, data: Traced<'traffic.second'>): void {
     for (const [owner, change] of this.traffic.see(event.atMs, data)) {
-      if (!this.stores.visits.isPrimary(data.name, event.atMs)) continue;
+      if (!this.stores.visits.isShown(data.name)) continue;
 
       if (owner === 0 && change.state === 'failing') {
         const latest = this.before(event).at(-1)?.root;
@@ -688,13 +682,9 @@ export class EffectLog {
     this.append(root, { ...plainEffect(report, data), ...refs });
   }
 
-  /** Whether the user had created a workload of their own before this input. */
+  /** Whether the user had created a workload before this input. */
   hasEarlierCreation(root: EventId): boolean {
-    const { isDemo } = this.inputs.get(root)?.ranking ?? this.ranking;
-    const createsOwn = (each: Effect) =>
-      createsWorkload(each) && !isDemo(parseRef(each.object ?? ''));
-
-    return [...this.inputs].some(([id, { effects }]) => id < root && effects.some(createsOwn));
+    return [...this.inputs].some(([id, { effects }]) => id < root && effects.some(createsWorkload));
   }
 
   /** Handles each change to a stored object, except Leases and Events. */
@@ -736,7 +726,6 @@ export class EffectLog {
 
     const stopsPod = data.action === 'delete' && pod.status?.phase === 'Running';
     if (stopsPod || input.podsChangedMs !== undefined) input.podsChangedMs = atMs;
-    if (stopsPod && pod.metadata.namespace === demoNamespace) input.hasStoppedDemoPod = true;
   }
 
   /** Once a later command has changed an object, what happens to it is that command's result. */
@@ -770,7 +759,7 @@ export class EffectLog {
     if (seen === undefined) return;
 
     const input = this.inputs.get(root);
-    const effect = withRank(seen, this.ranking, input?.tellsDemo);
+    const effect = withRank(seen, this.ranking);
     const waiting = this.inputs.get(this.writers.audienceOf(effect) ?? 0);
     if (waiting === undefined || waiting === input) return this.append(root, effect);
 

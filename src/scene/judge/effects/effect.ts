@@ -18,7 +18,7 @@ import type { Attempt } from './attempts.ts';
 import type { ApiResult } from './api-result.ts';
 import type { OutOfDateReport } from '#wire/security/tls-handshake.ts';
 import type { LoggedFault } from '../../record/fault-log.ts';
-import type { Rank, Ranking } from '../../model/subject.ts';
+import type { Rank } from '../../model/subject.ts';
 
 export type Traced<Type extends TracedEvent['type']> = TracedEvent & { readonly type: Type };
 
@@ -186,8 +186,6 @@ export interface Effect<Type extends EffectType = EffectType> {
   readonly pod?: Pod | undefined;
   /** How much the user cares about its workload, or about the visitors' Service. The default is `own`. */
   readonly rank?: Rank;
-  /** It's in the demo shop, and the user has an app of their own. */
-  readonly isBackgroundDemo?: boolean;
   /** If a watch told the actor of this, the machine of the API server that sent it. */
   readonly watchServer?: string;
   /** It's a step in the crash or restart of a component that the input broke. */
@@ -225,12 +223,6 @@ export interface Recording {
   reopenedMs?: number;
   /** If it has stopped one of the user's pods: when it last changed any of them. */
   podsChangedMs?: number;
-  /** Whether it has stopped a pod in the demo shop's namespace. */
-  hasStoppedDemoPod?: true;
-  /** As of the moment at which it began. */
-  readonly ranking?: Ranking;
-  /** For a fault or a repair: whether the demo shop is in its story and its cost. That is fixed when it begins. */
-  tellsDemo?: boolean;
 }
 
 export const hasType = <Type extends EffectType>(

@@ -7,7 +7,6 @@ import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
 import { budgetsOf } from '../../model/apps/cards.ts';
 import { isOwn, type Application, type Workload } from '../../model/application.ts';
 import { parseRef, type Entry, type Ref } from '../../model/catalog.ts';
-import { rankApplication } from '../../model/subject.ts';
 import { quote, sourceOfPod, type Setting, type Source } from './setting.ts';
 import { adviseOnPods } from './advice.ts';
 import { ofPinnedPod } from './lost-node.ts';
@@ -36,13 +35,12 @@ const texts = defineTexts('setting.eviction', {
 const defaultTolerationSeconds = 300;
 
 /** Whether one of the user's own Deployments would have no ready pod without this node. */
-function dependsOnNode(app: Application, workload: Workload, node: string | undefined): boolean {
-  const isUsers = isOwn(workload) && !rankApplication(app).isDemo(workload);
+function dependsOnNode(workload: Workload, node: string | undefined): boolean {
   const hasOther = workload.pods.some(
     ({ object }) => isReady(object) && object.spec.nodeName !== node,
   );
 
-  return isUsers && workload.kind === 'Deployment' && !hasOther;
+  return isOwn(workload) && workload.kind === 'Deployment' && !hasOther;
 }
 
 /** For a pod that is waiting on a tainted node. The default is named only if it prolongs an outage. */
@@ -54,7 +52,7 @@ export function ofWaitOnNode(
   const workload = app.workloadOf(pod);
   if (workload === undefined) return [];
 
-  const isAlone = dependsOnNode(app, workload, pod.object.spec.nodeName);
+  const isAlone = dependsOnNode(workload, pod.object.spec.nodeName);
   const ofWait = ofToleration(sourceOfPod(pod.object, workload.ref), taints, isAlone);
   if (!isAlone || ofWait.length === 0) return ofWait;
 
@@ -70,7 +68,7 @@ export function ofWaitOnNode(
 /** For a workload whose pods on `node` the Eviction API has let go. */
 export function ofUnlimitedEviction(app: Application, ref: Ref, node: string): Setting[] {
   const workload = app.workloads.find((each) => each.ref === ref);
-  if (workload === undefined || !dependsOnNode(app, workload, node)) return [];
+  if (workload === undefined || !dependsOnNode(workload, node)) return [];
 
   const { name, namespace } = workload;
   if (budgetsOf(app, workload).length > 0) return [];

@@ -154,10 +154,6 @@ export interface Space {
   /** Empty for cluster-scoped custom resources. */
   readonly name: string;
   readonly isSystem: boolean;
-  /**
-   * Set if it holds the demo shop and the user has their own workload. It then starts collapsed.
-   */
-  readonly isDemo?: boolean;
   readonly nodes: readonly AppNode[];
   readonly wires: readonly Wire[];
   /** The objects that nothing uses. */

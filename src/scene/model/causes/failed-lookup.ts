@@ -4,7 +4,6 @@ import { findMeant } from '#lib/distance.ts';
 import { wantsClusterDns } from '#wire/dns/pod-dns.ts';
 import type { Application } from '../application.ts';
 import type { Entry } from '../catalog.ts';
-import { rankApplication } from '../subject.ts';
 import { clusterResolverOf } from './name-lookup.ts';
 import { findBlockedCall, type BlockedCall } from './policy-check.ts';
 
@@ -192,8 +191,7 @@ function checkPodName(pod: Entry<Pod>, { name }: Entry<Service>): FailedLookup |
 function findClosestService(app: Application, label: string, home: string, pod?: Entry<Pod>) {
   const services = app.catalog
     .list('Service')
-    .filter((each) => each.namespace === home || !rankApplication(app).isDemo(each))
-    .sort((a, b) => Number(b.namespace === home) - Number(a.namespace === home));
+    .toSorted((a, b) => Number(b.namespace === home) - Number(a.namespace === home));
   const named = (wanted: string | undefined) => services.find(({ name }) => name === wanted);
 
   const selectsIt = (service: Entry<Service>) =>

@@ -21,10 +21,7 @@ function leadsTo(app: Application, target: string, ref: Ref): boolean {
   return [...reached].some((workload) => workload.ref === ref);
 }
 
-/**
- * Empty buckets are omitted. With `workload`, so are the requests that don't lead to it.
- * Without, so are the demo's, once the user's app has visitors.
- */
+/** Empty buckets are omitted. With `workload`, so are the requests that don't lead to it. */
 export function visitorBuckets(
   snapshot: Snapshot,
   fromMs: number,
@@ -33,7 +30,7 @@ export function visitorBuckets(
 ): readonly VisitorBucket[] {
   const buckets = new Map<number, VisitorBucket>();
   const seconds = ofType(snapshot.events('traffic'), 'traffic.second').filter(
-    ({ data }) => workload !== undefined || snapshot.isPrimary(data.name),
+    ({ data }) => workload !== undefined || snapshot.isShown(data.name),
   );
   const targets = [...new Set(seconds.map(({ data }) => data.target))].filter(
     (target) => workload === undefined || leadsTo(snapshot.application(), target, workload),

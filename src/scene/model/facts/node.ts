@@ -37,7 +37,7 @@ const podsOf = ({ infrastructure }: Facts) =>
   infrastructure.records.filter((each) => each.table === 'pod');
 const isStaying = ({ mark }: PodRecord): boolean => mark !== 'terminating';
 
-/** The user's and the demo's pods that the loss of this node would evict. */
+/** The user's pods that the loss of this node would evict. */
 const podsOn = (facts: Facts, node: string): readonly PodRecord[] =>
   podsOf(facts)
     .filter((pod) => pod.node === node && isOwn(pod))

@@ -38,7 +38,6 @@ const texts = defineTexts('workload', {
     other:
       '{{names, workloads}} together have {{serving}} of {{wanted, pod|pods}} serving, but Kubernetes lists {{ready}} as Ready.',
   },
-  demoReady: 'All {{serving}} of the demo shop’s pods are serving.',
   empty: { one: '{{names}} has no pods.', other: '{{names, workloads}} have no pods.' },
   unwanted: 'The desired number of pods is 0 for {{names, workloads}}.',
   notServing: {
@@ -81,10 +80,10 @@ export function isUnserved(app: Application, workload: Workload): boolean {
   return isLasting(workload) && wanted > 0 && serving === 0;
 }
 
-/** The user's workloads, or the demo's until there are any. The one that matters most is first. */
+/** The user's workloads. The one that matters most is first. */
 export function usersWorkloads(app: Application): readonly Workload[] {
-  const { compare, isBackgroundDemo } = rankApplication(app);
-  return app.workloads.filter((each) => isOwn(each) && !isBackgroundDemo(each)).sort(compare);
+  const { compare, isHidden } = rankApplication(app);
+  return app.workloads.filter((each) => isOwn(each) && !isHidden(each)).sort(compare);
 }
 
 const namesOf = (workloads: readonly { readonly name: string }[]) => ({
@@ -129,25 +128,14 @@ function countPods(workloads: readonly WorkloadFacts[]): Sentence {
  * How the user's app is doing after a fault. What was down `before` is left out, because it would
  * read as that fault's doing. Undefined if nothing is left.
  */
-export function describeApp(
-  app: Application,
-  before: Application,
-  includesDemo = false,
-): Sentence | undefined {
+export function describeApp(app: Application, before: Application): Sentence | undefined {
   const wasDown = before.workloads.filter((each) => isUnserved(before, each)).map(({ ref }) => ref);
-  const lasting = (includesDemo ? app.workloads.filter(isOwn) : usersWorkloads(app)).filter(
-    isLasting,
-  );
+  const lasting = usersWorkloads(app).filter(isLasting);
   const all = lasting
     .filter((each) => !wasDown.includes(each.ref) || !isUnserved(app, each))
     .map((each) => workloadFacts(app, each));
-  if (all.length === 0) return undefined;
 
-  const isWell =
-    all.length === lasting.length &&
-    all.every((each) => !isShort(each) && !each.hasUnready && each.ready === each.serving);
-  const isWholeDemo = isWell && rankApplication(app).demo === 'alone';
-  return isWholeDemo ? asCount(texts.demoReady(totalsOf(all))) : describeWorkloads(all);
+  return all.length > 0 ? describeWorkloads(all) : undefined;
 }
 
 /** Names those of the workloads that have no serving pod, without a final period. */

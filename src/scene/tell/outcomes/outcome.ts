@@ -104,10 +104,7 @@ export function faultOutcome(
 ): Sentence | undefined {
   const { hitsEtcd, lease, workers } = mechanism;
   const [facts, earlier] = [factsOf(now), factsOf(before)];
-  const countsDemo = workers.length > 0 && before.ranking.isDemoInStory;
-  const ofApp = hasRows
-    ? undefined
-    : describeApp(now.application(), before.application(), countsDemo);
+  const ofApp = hasRows ? undefined : describeApp(now.application(), before.application());
 
   if (hitsEtcd || lease !== undefined) {
     // After the repair, it's no news that others have taken over.
@@ -166,15 +163,12 @@ function describeRollout(app: Application, workloads: readonly Workload[]): Sent
   return hasOldPods ? texts.updated(progressOf(app, only)) : undefined;
 }
 
-/** The workloads among the objects that should keep running. The demo's count only by themselves. */
+/** The workloads among the objects that should keep running. */
 export function countedWorkloads(objects: Subjects['objects'], now: Snapshot): readonly Workload[] {
-  const all = now
+  return now
     .application()
     .workloads.filter((each) => objects.has(each.ref) && !each.object.metadata.deletionTimestamp)
     .filter((each) => isLasting(each) || wantedOf(each) === 0);
-  const own = all.filter((each) => !now.ranking.isBackgroundDemo(each));
-
-  return own.length > 0 ? own : all;
 }
 
 /** Workloads go by their pods, and other objects by their stored status. */
@@ -185,7 +179,7 @@ function describeObjects(objects: Subjects['objects'], now: Snapshot): Parts {
 
   // That a Service was stored along with them is no news.
   const unsettled = statusesOf(objects, now).flatMap(({ ref, isSettled }) =>
-    isSettled || now.ranking.isBackgroundDemo(parseRef(ref)) ? [] : ref,
+    isSettled ? [] : ref,
   );
   const rest = [...objects].filter(
     ([ref, { isGone }]) =>

@@ -218,13 +218,13 @@ export function workloadOutcomes(
   if (mechanism.workers.length === 0) return [];
 
   const then = before.application();
-  const { compare, isDemo, isDemoInStory } = before.ranking;
+  const { compare, isHidden } = before.ranking;
   const wasServingThere = (pod: Entry<Pod>) =>
     mechanism.workers.includes(nodeOf(pod)) && factsOf(then).isServing(recordOf(then, pod));
   // An add-on matters here if requests pass through it.
   const isInStory = (each: Workload) =>
     isOwn(each)
-      ? isDemoInStory || !isDemo(each)
+      ? !isHidden(each)
       : isRouter(each) || sources.timeline.workloads.get(each.ref)?.hasLostRequests;
 
   return then.workloads

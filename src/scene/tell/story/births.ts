@@ -111,17 +111,13 @@ export class Births {
   private readonly rolledOut = new Set<Ref | undefined>();
   private readonly counts = { created: 0, placed: 0 };
 
-  /** `isAside` says whether an effect is only about the demo shop, while the user has an app. */
-  constructor(private readonly isAside: (effect: Effect) => boolean) {}
-
   of(burst: readonly Effect[]): readonly Birth[] {
     for (const effect of burst) if (changesTemplate(effect)) this.rolledOut.add(effect.workload);
 
     const staged = burst.filter(
       (effect) =>
         stageOf(effect) !== undefined &&
-        !isSystemNamespace(parseRef(effect.object ?? '').namespace) &&
-        !this.isAside(effect),
+        !isSystemNamespace(parseRef(effect.object ?? '').namespace),
     );
 
     return inWaves(staged).flatMap((wave) => {

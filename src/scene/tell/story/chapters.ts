@@ -77,7 +77,7 @@ const receivers: Readonly<Record<string, string>> = {
 
 /** The cost counts the visitors' requests, and the terminal has a command's output. */
 const isToldElsewhere = (step: NumberedStep): boolean =>
-  step.isAside === true || ['traffic', 'response'].includes(kindOf(step));
+  ['traffic', 'response'].includes(kindOf(step));
 
 const isVictory = ({ kind }: NumberedStep): boolean => kind === 'victory';
 
@@ -135,7 +135,7 @@ class ChapterList {
     const chapter = lead && this.chapterOf(lead);
     const isCurrent = chapter !== undefined && chapter === chapters.at(-1);
     const isToldEnd = chapter !== undefined && hop.wave?.state === 'gone';
-    const isPodNews = hop.wave?.isAside === false && !isToldEnd;
+    const isPodNews = hop.wave !== undefined && !isToldEnd;
     const isWanted = isCurrent || hop.isFlash === true || isPodNews;
     const isPlayed = (isWanted && !hop.isOptional) || this.leadsToVictory(hop);
     const told = { ...hop, chapters, chapter, durationMs: isPlayed ? hop.durationMs : 0 };

@@ -544,7 +544,7 @@ function isOthersOutage({ root, effects }: StoryContext, end: Snapshot): boolean
   const all = end
     .application()
     .observed.lostRequests(end.atMs - root.atMs)
-    .filter(({ visitors }) => end.isPrimary(visitors));
+    .filter(({ visitors }) => end.isShown(visitors));
 
   const culprits = all.flatMap(({ culprit }) => culprit || []);
   return culprits.length > 0 && !culprits.some((culprit) => roots.includes(culprit));

@@ -173,7 +173,7 @@ export function sentenceAbout(
     rank: ranking.rankOf(each),
   }));
 
-  return ranking.locate(text(listByRank(mentions)), objects);
+  return text(listByRank(mentions));
 }
 
 /** The settings that `find` quotes from the effect's pod, which link to its workload's file. */

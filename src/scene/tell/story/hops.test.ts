@@ -32,7 +32,6 @@ const burst = (steps: readonly NumberedStep[], ...wavesMs: readonly number[]): B
     state: 'creating',
     reachedMs: atMs,
     replaces: false,
-    isAside: false,
   })),
   births: [],
   stepNumber: 1,
@@ -128,12 +127,7 @@ describe('chapters', () => {
     ],
     ['a write that no controller acts on has its request', [burst(trip)], 'changes', 'request'],
     ['a rejection is where it stops', [burst([rejection])], 'changes', 'stop'],
-    [
-      'the demo and the visitors get none',
-      [burst([step('fault', 1), step('traffic', 2), step('service', 3, { isAside: true })])],
-      'changes',
-      'fault',
-    ],
+    ['the visitors get none', [burst([step('fault', 1), step('traffic', 2)])], 'changes', 'fault'],
     [
       'a node is news again after a wait',
       [burst([step('node', 1)]), burst([step('node', 900)]), burst([step('node', 60_000)])],

@@ -31,15 +31,7 @@ import { findUnanswered } from '../../judge/effects/unanswered.ts';
 import { lastOf, type Draft, type Explainer, type StoryContext } from './explainer.ts';
 import { anyChange } from './explainers/any-change.ts';
 import { blocked } from './explainers/blocked.ts';
-import {
-  anchorOf,
-  demoSuffix,
-  findBurst,
-  groupSiblings,
-  pauseMs,
-  type Siblings,
-  withoutDemo,
-} from './outline.ts';
+import { anchorOf, findBurst, groupSiblings, pauseMs, type Siblings } from './outline.ts';
 import { justBeforeMs } from './hops.ts';
 import { patienceMs } from './pending.ts';
 import { toStep } from './step.ts';
@@ -51,7 +43,7 @@ import { isUsersPod } from '../../model/closeups/match/nodes.ts';
 import { failureDelayMs } from '../../judge/effects/traffic-watch.ts';
 import type { Sentence } from '#text/text.ts';
 import { Workloads } from './workloads.ts';
-import { inDemoShop } from '../../model/subject.ts';
+import { ranks } from '../../model/subject.ts';
 import { withoutRepeats } from '../../judge/settings/setting.ts';
 
 export interface NarratorSources extends ResumeSources {
@@ -107,7 +99,7 @@ export class Narrator {
   private readonly workloads = new Workloads();
   private readonly tree: CauseTree;
   private readonly list = new StepList();
-  private readonly births = new Births((effect) => this.isAside([effect]));
+  private readonly births = new Births();
   /** Whether the usual flow is folded. Decided by the burst that creates the followed workload. */
   private folds: boolean | undefined;
   private readonly bursts: Burst[] = [];
@@ -301,6 +293,10 @@ export class Narrator {
     if (data.type === 'kubectl.parsed') this.isDraining = data.command === 'drain';
     if (actor === 'user' && !this.isDraining) this.namespaces.add(namespace);
 
+    // No picture shows a hidden namespace, so only a command that names it tells of it.
+    if (effect.rank === ranks.hidden && (object === '' || !this.namespaces.has(namespace)))
+      return false;
+
     const isSystems = isSystemNamespace(namespace) && !this.namespaces.has(namespace);
     const isTarget = this.recording.root.process.endsWith(`/${effect.pod?.metadata.name}`);
     // A fault's chapters all count the apps' pods, which are those that its picture draws.
@@ -375,7 +371,7 @@ export class Narrator {
 
   private addBurst(effects: readonly Effect[], told: readonly ToldStep[]): void {
     const steps = this.list.addBurst(told, this.decideFolding(told));
-    const waves = wavesOf(effects, this.locate);
+    const waves = wavesOf(effects);
     const births = this.births.of(effects);
     if (steps.length + waves.length + births.length === 0) return;
 
@@ -401,8 +397,7 @@ export class Narrator {
 
   private hasRoomFor({ id, explainer, command }: Siblings): boolean {
     const isAlwaysTold = explainer === blocked || explainer.beat === 'traffic';
-    const isTold = this.told.has(id) || this.told.has(id.replace(demoSuffix, ''));
-    if (isTold || (this.countedSteps >= maxSteps && !isAlwaysTold)) return false;
+    if (this.told.has(id) || (this.countedSteps >= maxSteps && !isAlwaysTold)) return false;
 
     const told = [...this.told.values()];
     if (explainer.isLastResort)
@@ -412,10 +407,8 @@ export class Narrator {
 
   private *tellGroup(siblings: Siblings): Iterable<ToldStep> {
     const { id, explainer, group } = siblings;
-    if (this.recording.ranking?.hidesDemo && this.isAside(group)) return;
-
     const context = this.contextOf(siblings.command, lastOf(group));
-    const drafts = this.explain(withoutDemo(siblings), context);
+    const drafts = this.explain(siblings, context);
     const anchor = anchorOf(siblings, this.contextOf(siblings.command));
     if (drafts.length > 0) this.told.set(id, siblings);
 
@@ -430,18 +423,10 @@ export class Narrator {
         pods: this.pods,
       });
       const firstEvent = Math.min(step.event, anchor.event);
-      const sentence = this.locate(step.sentence, group);
       const quoted = this.drafts.flatMap(({ settings = [] }) => settings);
       const settings = withoutRepeats(draft.settings, quoted);
       const isRoutine = draft.isRoutine === true && settings === undefined;
-      yield {
-        ...step,
-        sentence,
-        settings,
-        firstEvent,
-        isRoutine,
-        isAside: sentence !== step.sentence,
-      };
+      yield { ...step, settings, firstEvent, isRoutine };
 
       this.drafts.push(draft);
       if (explainer !== blocked) this.countedSteps++;
@@ -450,21 +435,6 @@ export class Narrator {
       this.timersEndMs = Math.max(this.timersEndMs, step.atMs + (draft.waitMs ?? 0));
     }
   }
-
-  /** Whether these effects are only about the demo shop, which the input doesn't name. */
-  private isAside(about: readonly Effect[]): boolean {
-    if (!about.every(({ isBackgroundDemo }) => isBackgroundDemo)) return false;
-
-    const named = this.effects.find(
-      ({ actor, object }) => actor === 'user' && object !== undefined,
-    );
-
-    return named?.isBackgroundDemo !== true;
-  }
-
-  /** The map may have folded the demo away, so a sentence about it says so. */
-  private readonly locate = (sentence: Sentence, about: readonly Effect[]): Sentence =>
-    this.isAside(about) ? inDemoShop(sentence) : sentence;
 
   /** A fault that comes and goes, such as a slow disk, has the same effects again and again. */
   private isRepetition({ sentence }: Draft): boolean {

@@ -80,27 +80,11 @@ export function groupSiblings(
   );
 }
 
-/** The id of a group that is only about the demo ends with this, so that the user's app still gets its step. */
-export const demoSuffix = '+demo';
-
 /** An explainer draws the first of its siblings. */
 function withSubjectFirst(siblings: Siblings): Siblings {
-  const { id, group } = siblings;
+  const { group } = siblings;
   const [subject = group[0], ...others] = group.toSorted(usersFirst);
-
-  return {
-    ...siblings,
-    id: subject.isBackgroundDemo ? id + demoSuffix : id,
-    group: [subject, ...others],
-  };
-}
-
-/** A sentence about the user's app doesn't count the demo's pods, which the picture may have left out. */
-export function withoutDemo(siblings: Siblings): Siblings {
-  const [subject, ...others] = siblings.group;
-  if (subject.isBackgroundDemo) return siblings;
-
-  return { ...siblings, group: [subject, ...others.filter((each) => !each.isBackgroundDemo)] };
+  return { ...siblings, group: [subject, ...others] };
 }
 
 /** The effect that gives a group its place in the story. */

@@ -143,20 +143,14 @@ function statusOf(object: ApiObject, end: Snapshot): Status | undefined {
   }
 }
 
-/** Objects that aren't settled come first, and the demo's last. */
+/** Objects that aren't settled come first. */
 export function statusesOf(objects: Subjects['objects'], end: Snapshot) {
-  const isBackgroundDemo = (ref: Ref) => Number(end.ranking.isBackgroundDemo(parseRef(ref)));
-
   return [...objects]
     .flatMap(([ref, { object, isGone }]) => {
       const status = isGone ? finalStatusOf(object) : statusOf(object, end);
       return status === undefined ? [] : { ...status, ref };
     })
-    .sort(
-      (a, b) =>
-        Number(a.isSettled) - Number(b.isSettled) ||
-        isBackgroundDemo(a.ref) - isBackgroundDemo(b.ref),
-    );
+    .sort((a, b) => Number(a.isSettled) - Number(b.isSettled));
 }
 
 /** Pods and nodes go without their kind, so that a text can count generated names. */

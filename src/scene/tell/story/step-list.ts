@@ -11,7 +11,6 @@ const aboutFold = defineText(
 
 export interface ToldStep extends StoryStep {
   readonly isRoutine: boolean;
-  readonly isAside?: boolean;
   /** The first event that it tells. Its `event` may be the last of several siblings. */
   readonly firstEvent: EventId;
 }

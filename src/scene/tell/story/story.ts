@@ -78,8 +78,6 @@ export interface NumberedStep extends StoryStep {
   readonly number: number;
   /** Whether it reads the same for most creations. */
   readonly isRoutine: boolean;
-  /** Whether it's only about the demo shop, while the user has an app. */
-  readonly isAside?: boolean;
   /** It isn't one of the story's steps, but stands for a wave in its chapters. */
   readonly isWave?: true;
 }
@@ -94,7 +92,6 @@ export interface Wave extends Pick<StoryStep, 'sentence' | 'arrows' | 'highlight
   readonly reachedMs: number;
   /** Whether pods became Ready, and others were stopped for that. */
   readonly replaces: boolean;
-  readonly isAside: boolean;
 }
 
 /** What one actor did for the pods of a birth, from the first pod at `fromMs` to the last at `toMs`. */

@@ -1,6 +1,6 @@
 // Sums up what a burst did to pods. A story explains each mechanism once, but slow motion shows
 // every wave of a rollout.
-import { defineTexts, type Sentence, findSentence, verbatim } from '#text/text.ts';
+import { defineTexts, findSentence, verbatim } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { podRecord } from '../../record/reducers/pods.ts';
 import { ranks, usersFirst } from '../../model/subject.ts';
@@ -37,7 +37,6 @@ const stateOf = (pod: Pod | undefined): State =>
   pod === undefined ? 'gone' : podRecord(pod, '', 0).mark;
 
 /** Adds the place of these pods to a sentence about them, if it needs that. */
-type Locate = (sentence: Sentence, about: readonly Effect[]) => Sentence;
 
 /** Groups the effects that follow each other at once. */
 export function inWaves<T extends Effect>(
@@ -55,17 +54,17 @@ export function inWaves<T extends Effect>(
 }
 
 /** What one burst did to pods, as far as the map shows it. */
-export function wavesOf(burst: readonly Effect[], locate: Locate): readonly Wave[] {
+export function wavesOf(burst: readonly Effect[]): readonly Wave[] {
   const changes = effectsOf(burst, 'write').flatMap((write): PodChange[] => {
     const { before, after } = versionsOf(write, 'Pod');
     const state = stateOf(after);
     return state === stateOf(before) ? [] : [{ ...write, state }];
   });
 
-  return inWaves(changes).map((wave) => toWave(wave, locate));
+  return inWaves(changes).map(toWave);
 }
 
-function toWave(changes: readonly [PodChange, ...PodChange[]], locate: Locate): Wave {
+function toWave(changes: readonly [PodChange, ...PodChange[]]): Wave {
   const [first] = changes;
   // The first pod's kubelet is the wave's actor, so it must be a pod that the user is looking at.
   const lastOfEachPod = [...new Map(changes.map((each) => [each.object, each])).values()].sort(
@@ -74,13 +73,11 @@ function toWave(changes: readonly [PodChange, ...PodChange[]], locate: Locate): 
   const reached = (state: State) => lastOfEachPod.filter((change) => change.state === state);
   const [main = first, ...others] = statesByImportance.flatMap(reached);
 
-  // Counted together, the system's and the demo's pods would pass for the user's.
+  // Counted together, the system's pods would pass for the user's.
   const all = reached(main.state);
   const ofApps = all.filter(({ rank }) => rank !== ranks.system);
-  const ofUser = ofApps.filter(({ isBackgroundDemo }) => !isBackgroundDemo);
-  const told = [ofUser, ofApps].find((pods) => pods.length > 0) ?? all;
-  const plain = findSentence(texts, main.state, objectsOf(told)) ?? verbatim('');
-  const sentence = locate(plain, told);
+  const told = ofApps.length > 0 ? ofApps : all;
+  const sentence = findSentence(texts, main.state, objectsOf(told)) ?? verbatim('');
   const { arrows, highlighted } = toStep(
     'wave',
     { beat: 'rollout' },
@@ -99,6 +96,5 @@ function toWave(changes: readonly [PodChange, ...PodChange[]], locate: Locate): 
     state: main.state,
     reachedMs: Math.min(main.atMs, ...reached(main.state).map(({ atMs }) => atMs)),
     replaces: main.state === 'ready' && reached('terminating').length > 0,
-    isAside: sentence !== plain,
   };
 }

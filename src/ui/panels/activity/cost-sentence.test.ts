@@ -8,7 +8,6 @@ import { describeCost, sharesCost } from './cost-sentence.ts';
 const say: Say = ({ text, params }) => formatText(text, params, 'en');
 const outage: Cost = {
   service: 'web',
-  isDemo: false,
   failed: 4,
   sent: 10,
   lastedMs: 5000,

@@ -16,7 +16,6 @@ const texts = defineTexts('cost', {
     'Requests to {{service}} succeeded at first, but {{failed, number}} failed in a later outage',
   meanwhile:
     'Meanwhile, {{failed, number, request|requests}} to {{service}} failed, possibly for another reason',
-  demo: 'the demo shop',
 });
 
 const overlap = (a: Cost, b: Cost): boolean =>
@@ -31,8 +30,7 @@ export const sharesCost = ({ root, costs = [] }: Costly, entries: readonly Costl
   );
 
 export function describeCost(cost: Cost, isShared: boolean, say: Say): Sentence {
-  const { isDemo, failed, sent, lastedMs, code = 0, isMeanwhile, later } = cost;
-  const service = isDemo ? say(texts.demo()) : cost.service;
+  const { service, failed, sent, lastedMs, code = 0, isMeanwhile, later } = cost;
   if (later) return texts.later({ service, failed: later.failed });
 
   const params = { service, failed, sent, code, time: say(duration(lastedMs)) };

@@ -18,12 +18,7 @@ import { LiveCloseUp } from '../../pictures/PageCloseUp.tsx';
 import { ProblemNote } from '../../pictures/problems/ProblemNote.tsx';
 import { VisitorsLane } from '../../pictures/timeline/VisitorsLane.tsx';
 import type { Page } from '../../store/page.ts';
-import {
-  hasStandIn,
-  rankScene,
-  type SceneState,
-  machineFacts,
-} from '../../store/mirror/scene-store.ts';
+import { hasStandIn, type SceneState, machineFacts } from '../../store/mirror/scene-store.ts';
 import { useShownProblems } from '../../store/hooks/shown-problems.ts';
 import { useApps, usePage, useScene } from '../../store/hooks/use-page.ts';
 import { VisitorsControl } from '../browser/VisitorsControl.tsx';
@@ -222,10 +217,7 @@ function Facts({
 
 function Notes({ record }: Pick<Props, 'record'>) {
   const ref = useApps(({ spaces }) => problemRefOf(record, spaces));
-  const isStandIn = useScene(
-    (scene) =>
-      record?.table === 'pod' && hasStandIn(scene, record) && !rankScene(scene).isDemo(record),
-  );
+  const isStandIn = useScene((scene) => record?.table === 'pod' && hasStandIn(scene, record));
   const problems = ownProblems(useShownProblems(), record, ref);
 
   return (

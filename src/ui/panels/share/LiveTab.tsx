@@ -3,7 +3,7 @@ import { defineTexts } from '#text/text.ts';
 import { Button } from '../../design/Button.tsx';
 import { say } from '../../i18n/say.ts';
 import { controlNames, type ControlName } from '../../store/address/embed-options.ts';
-import { rankScene } from '../../store/mirror/scene-store.ts';
+import { demoIn } from '../../store/mirror/demo.ts';
 import { usePage } from '../../store/hooks/use-page.ts';
 import { Checkbox } from './Checkbox.tsx';
 import { Footer, footerTexts, useDelivery, useHostUrl } from './Footer.tsx';
@@ -34,13 +34,13 @@ export function LiveTab({ run, watched, packed, problem }: Shared) {
   const page = usePage();
   const hostUrl = useHostUrl();
   const carried = useCarried(run);
-  const ranking = rankScene(page.scene.state);
+  const demo = demoIn(page.scene.state);
   const [chosen, setOptions] = useOptions();
   const [{ hidesDemo }, setRunOptions] = useRunOptions(watched);
-  const first = firstOptions(watched, ranking);
+  const first = firstOptions(watched, demo);
   const options = {
     controls: controlNames.filter((name) => (chosen.controls ?? first.controls).includes(name)),
-    hidesDemo: ranking.demo !== 'absent' && (hidesDemo ?? first.hidesDemo),
+    hidesDemo: demo !== 'absent' && (hidesDemo ?? first.hidesDemo),
   };
 
   const path = livePath(options, packed);
@@ -82,7 +82,7 @@ export function LiveTab({ run, watched, packed, problem }: Shared) {
               />
             ))}
           </fieldset>
-          {ranking.demo !== 'absent' && (
+          {demo !== 'absent' && (
             <fieldset disabled={problem !== undefined}>
               <legend>{say(texts.picture())}</legend>
               <Checkbox

@@ -16,9 +16,7 @@ async function openLanes(page: Page): Promise<readonly string[] | undefined> {
   if (!model) return question.lanes;
 
   const notable = notableGroups(model);
-  const open = model.groups.filter(
-    ({ id }) => id !== 'demo' && (chosen.get(id) ?? notable.includes(id)),
-  );
+  const open = model.groups.filter(({ id }) => chosen.get(id) ?? notable.includes(id));
 
   return ['requests', ...open.map(({ id, workload }) => workload?.name ?? id)];
 }

@@ -10,9 +10,9 @@ import { addOnsFile, isAutomatic, markAutomatic } from '#actions/automatic-line.
 import type { Sentence } from '#text/text.ts';
 import type { SceneRecord, PodRecord } from '#scene/record/records.ts';
 import { controlPlaneId, type Focus, type LayerName } from '#scene/draw/map/focus.ts';
-import { fixedGroups, type TimelineModel } from '#scene/judge/availability/timeline.ts';
+import { type TimelineModel } from '#scene/judge/availability/timeline.ts';
 import { parseRef } from '#scene/model/catalog.ts';
-import { rankRecords } from '#scene/model/subject.ts';
+import { isBuiltIn, rankRecords } from '#scene/model/subject.ts';
 import type { Answer, InputOutcome } from '#session/answers.ts';
 import { shopRun } from '#session/run/opening.ts';
 import type { Query } from '#session/protocol.ts';
@@ -24,7 +24,6 @@ import { deedOf, findChangeBefore, findPoint } from './draft-point.ts';
 import { tidyInputs } from './tidy-inputs.ts';
 import { limits, type Footage, type Script } from '#scripted/script.ts';
 import { revisionOf, workloadsIn } from '#scripted/situations.ts';
-import { isSystem } from '../../store/mirror/system-pods.ts';
 import type { Chapter } from '#scene/tell/story/chapters.ts';
 import type { ElementId } from '#scene/tell/story/story.ts';
 import type { MapDetails } from '#scene/draw/map/details.ts';
@@ -264,28 +263,28 @@ function directionOf(
   if (view === 'timeline') return { view, lanes: lanes?.join(' ') };
 
   const after = shown.states.at(-1) ?? [];
-  const { isDemo, compare } = rankRecords(after);
+  const { compare } = rankRecords(after);
   const isOpen = (id: string) => focus.subject.includes(`object:${id}`);
   const workloads = groups.flatMap(({ id, isNotable, workload }) =>
-    workload ? { id, isNotable, ...workload } : [],
+    workload && !isBuiltIn(workload) ? { id, isNotable, ...workload } : [],
   );
-  const own = workloads.filter((each) => !isDemo(each));
-  const isAboutOwn = own.some(({ isNotable }) => isNotable);
+  const notable = workloads.filter(({ isNotable }) => isNotable);
+  // Another namespace is another app.
+  const related = workloads.filter(
+    ({ namespace }) => notable.length === 0 || notable.some((each) => each.namespace === namespace),
+  );
   const layer = focus.layer === 'status' ? chooseLayer(shown) : focus.layer;
 
   // A pair is usually a comparison, and so is a layer. Otherwise the rest are left over from earlier.
   const isComparison =
-    own.length <= 2 || view === 'apps' || !['status', 'versions'].includes(layer);
-  const isInvolved = (each: (typeof workloads)[number]) =>
-    own.includes(each)
-      ? each.isNotable || !isAboutOwn || isComparison
-      : each.isNotable && !isAboutOwn;
-  const involved = workloads.filter((each) => isOpen(each.id) || isInvolved(each));
+    related.length <= 2 || view === 'apps' || !['status', 'versions'].includes(layer);
+  const hasChanged = (name: string) => groups.some(({ id, isNotable }) => id === name && isNotable);
+  const isFailure = hasChanged('control-plane') || hasChanged('workers');
+  const told = isComparison || (notable.length === 0 && !isFailure) ? related : notable;
+  const involved = workloads.filter((each) => isOpen(each.id) || told.includes(each));
 
   // The point of a failure is what happens to the app, even if that is nothing.
-  const hasChanged = (name: string) => groups.some(({ id, isNotable }) => id === name && isNotable);
-  const [subject] =
-    hasChanged('control-plane') || hasChanged('workers') ? workloads.toSorted(compare) : [];
+  const [subject] = isFailure ? workloads.toSorted(compare) : [];
   const drawn = workloads.filter((each) => each === subject || involved.includes(each));
   const refs = [...drawn.map(({ id }) => id), ...workloadsOnPath(shown.requests)];
   const names = [...new Set(refs.map(nameOf))];
@@ -347,16 +346,9 @@ export async function outlineRun(watching: Watching, from?: number): Promise<Out
     { at: timeOf(endMs, partsOfSecond), hide: true },
   ];
 
-  // Asked for by name, the demo's workloads get groups of their own.
   const records = (await ask({ query: 'records', atMs: momentMs })) ?? [];
   const range = { fromMs: first.atMs, toMs: momentMs };
-  const usual = await ask({ query: 'timeline', range });
-  const names = [
-    ...workloadsIn(records),
-    ...(usual?.groups ?? []).flatMap((it) => it.workload ?? []).filter((it) => !isSystem(it)),
-  ];
-  const lanes = [...fixedGroups, ...names.map(({ name }) => name)];
-  const timeline = await ask({ query: 'timeline', range, lanes });
+  const timeline = await ask({ query: 'timeline', range });
 
   const earlier = await Promise.all(
     entries.slice(start).map(({ atMs }) => ask({ query: 'records', atMs })),

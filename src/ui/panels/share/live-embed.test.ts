@@ -1,20 +1,17 @@
 import { expect, test } from 'vitest';
 import type { Command } from '#actions/command.ts';
-import { Ranking } from '#scene/model/subject.ts';
 import { shopRun } from '#session/run/opening.ts';
 import { parseEmbed } from '../../store/address/embed-options.ts';
 import { firstOptions, livePath } from './live-embed.ts';
 import { isLocalHost } from './local-host.ts';
 
-const shop = { namespace: 'shop', name: 'web', image: 'example.com/shop/web:1' };
 const run = (line: string): Command => ({ do: 'run', machine: 'laptop', line });
 const powerOff: Command = { do: 'power', machine: 'w1-k8s', on: false };
 
 function hidesDemo(own: readonly string[], command: Command): boolean {
   const first = shopRun();
-  const ranking = new Ranking([shop, ...own.map((name) => ({ namespace: 'default', name }))]);
   const inputs = [...first.inputs, { atMs: 61_000, command }];
-  return firstOptions({ ...first, inputs }, ranking).hidesDemo;
+  return firstOptions({ ...first, inputs }, own.length > 0 ? 'accompanied' : 'alone').hidesDemo;
 }
 
 test.each([
@@ -25,7 +22,6 @@ test.each([
   [['api'], run('kubectl scale deployment web -n shop --replicas=1'), false],
   [['api'], run('kubectl logs deploy/cart --namespace=shop'), false],
   [['api'], run('kubectl exec deploy/api -- curl web.shop'), false],
-  [['hello'], powerOff, false],
   [[], run('kubectl get nodes'), false],
 ])('beside %j, after %j, the demo is hidden: %s', (own, command, isHidden) =>
   expect(hidesDemo(own, command)).toBe(isHidden),

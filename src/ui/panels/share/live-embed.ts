@@ -1,7 +1,7 @@
 // What Share writes for a live cluster: its first options, and its address.
 import type { Run } from '#actions/run.ts';
-import type { Ranking } from '#scene/model/subject.ts';
 import { shopRun } from '#session/run/opening.ts';
+import type { DemoPresence } from '../../store/mirror/demo.ts';
 import type { ControlName } from '../../store/address/embed-options.ts';
 
 export const liveHeight = 720;
@@ -14,22 +14,18 @@ export interface LiveOptions {
 /** The demo's namespace in a flag, a manifest or a host name. A workload named `shop` isn't it. */
 const demoMention = /(\s-n|\bns|namespace)\W{0,5}shop(?![\w-])|\.shop(?![\w-])/;
 
-/** Whether the author has nothing else, has addressed the demo, or has broken something to watch it. */
-function hasUsedDemo({ start, inputs }: Run, { demo, isDemoInStory }: Ranking): boolean {
+/** Whether the author has nothing else, or has addressed the demo. */
+function hasUsedDemo({ start, inputs }: Run, demo: DemoPresence): boolean {
   if (start !== 'shop' || demo === 'alone') return true;
 
   return inputs
     .slice(shopRun().inputs.length)
-    .some(
-      ({ command }) =>
-        demoMention.test(JSON.stringify(command)) ||
-        (isDemoInStory && ['power', 'fault'].includes(command.do)),
-    );
+    .some(({ command }) => demoMention.test(JSON.stringify(command)));
 }
 
-export const firstOptions = (run: Run, ranking: Ranking): LiveOptions => ({
+export const firstOptions = (run: Run, demo: DemoPresence): LiveOptions => ({
   controls: ['failures', 'terminal'],
-  hidesDemo: ranking.demo !== 'absent' && !hasUsedDemo(run, ranking),
+  hidesDemo: demo !== 'absent' && !hasUsedDemo(run, demo),
 });
 
 /** The part after the host's address. `packed` is the text of the run's link. */

@@ -6,7 +6,9 @@ import { lonePods } from '#scene/tell/story/workers.ts';
 import type { Offer } from '#scene/model/offer.ts';
 import { rankScene, type SceneState } from '../../store/mirror/scene-store.ts';
 import { parseRef, type Ref } from '#scene/model/catalog.ts';
-import { ranks } from '#scene/model/subject.ts';
+import { demoNamespace } from '#session/run/opening.ts';
+import { demoIn } from '../../store/mirror/demo.ts';
+import { ranks, type Named } from '#scene/model/subject.ts';
 import type { Site } from '#scene/model/sites.ts';
 import { countReady } from '#scene/model/facts/verdicts.ts';
 
@@ -14,6 +16,9 @@ export const visitorsWay = defineText(
   'visitors.way',
   'Visitors come in through any node that passes its health check.',
 );
+
+const isOfDemo = (scene: SceneState, { namespace }: Named): boolean =>
+  namespace === demoNamespace && demoIn(scene) !== 'absent';
 
 const powerOffOther = defineText(
   'offer.power-off-other',
@@ -25,7 +30,7 @@ const powerOffOther = defineText(
  * offers the one that it can't. `revived` is the machine that the user has just powered on.
  */
 export function harderFailure(scene: SceneState, revived: string): Offer | undefined {
-  const shop = [...scene.pods.values()].filter(rankScene(scene).isDemo);
+  const shop = [...scene.pods.values()].filter((pod) => isOfDemo(scene, pod));
   const isWhole = countReady(shop) === shop.length;
   const [lone] = lonePods(shop);
   const wasSpare = scene.machines.get(revived)?.role === 'worker' && revived !== lone?.node;
@@ -51,7 +56,9 @@ export function isOnlyMasterOff({ machines }: SceneState, machine: string): bool
 export function unvisitedService(scene: SceneState, sites: readonly Site[]): Ref | undefined {
   const { rankOf } = rankScene(scene);
   const withRank = (rank: number) =>
-    sites.find(({ service }) => rankOf(parseRef(service)) === rank);
+    sites.find(
+      ({ service }) => rankOf(parseRef(service)) === rank && !isOfDemo(scene, parseRef(service)),
+    );
 
   return withRank(ranks.visited) ? undefined : withRank(ranks.own)?.service;
 }

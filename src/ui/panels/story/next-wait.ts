@@ -2,8 +2,7 @@
 import { defineTexts, type Sentence } from '#text/text.ts';
 import type { WaitRecord } from '#scene/record/records.ts';
 import { shortMachine, shortPod } from '#scene/record/names.ts';
-import { subjectOf, useWait } from '../../pictures/map/motion/Countdown.tsx';
-import { rankScene, type SceneState } from '../../store/mirror/scene-store.ts';
+import { useWait } from '../../pictures/map/motion/Countdown.tsx';
 
 const texts = defineTexts('wait', {
   boot: '{{name}} is booting.',
@@ -28,8 +27,7 @@ export function useNextWait(): WaitRecord | undefined {
   return useWait((wait) => isTold(wait) && !backoffs.includes(wait.reason)) ?? first;
 }
 
-export function describeWait(wait: WaitRecord, scene: SceneState): Sentence {
-  const { reason, subject } = wait;
+export function describeWait({ reason, subject }: WaitRecord): Sentence {
   const name = subject.includes('/') ? shortPod(subject) : shortMachine(subject);
-  return rankScene(scene).locate(texts[reason]({ name }), [subjectOf(wait)]);
+  return texts[reason]({ name });
 }

@@ -6,12 +6,12 @@ import { ReactFlow, ViewportPortal, type Node, type NodeProps } from '@xyflow/re
 import type { Viewport } from '@xyflow/react';
 import { shallow } from 'zustand/shallow';
 import { parseRef } from '#scene/model/catalog.ts';
-import { demoNamespace } from '#scene/model/subject.ts';
 import type { Space } from '#scene/model/apps/graph.ts';
 import { Button } from '../../design/Button.tsx';
 import { phoneWidth, type Size } from '../../design/size.ts';
 import { useSize } from '../../design/use-size.ts';
 import { useSay } from '../../i18n/say.ts';
+import { useLeadingNamespaces } from '../../store/hooks/leading-namespaces.ts';
 import { useShownProblems } from '../../store/hooks/shown-problems.ts';
 import { useLessonControls } from '../../store/hooks/lesson-controls.ts';
 import { ProblemNote } from '../problems/ProblemNote.tsx';
@@ -19,7 +19,7 @@ import { nothingCovered, type Edges, type StageProps } from '../stage.ts';
 import { useElementEvents } from '../element-events.ts';
 import { isInView } from './camera.ts';
 import { CardView } from './CardView.tsx';
-import { FrameView, removeDemo } from './FrameView.tsx';
+import { FrameView } from './FrameView.tsx';
 import { layOutApps, type AppsLayout, type Frame, type PlacedNode } from './layout.ts';
 import { MarksContext, useMarksOfPage, type Marks } from './marks.ts';
 import { useMeasure } from '../measure.ts';
@@ -156,10 +156,11 @@ function useAppsLayout(spaces: readonly Space[], room: Size, toldSpace: string |
   const [detail, setDetail] = useState<Detail>();
   const [opened, setOpened] = useState<Readonly<Record<string, boolean>>>({});
   const alerts = useAlerts();
+  const leading = useLeadingNamespaces();
   const layout = useMemo(() => {
     const isOpen = toldSpace === undefined ? opened : { ...opened, [toldSpace]: true };
-    return layOutApps({ say, measure }, spaces, { room, detail, isOpen, alerts });
-  }, [say, measure, spaces, room, detail, opened, toldSpace, alerts]);
+    return layOutApps({ say, measure }, spaces, { room, detail, isOpen, leading, alerts });
+  }, [say, measure, spaces, room, detail, opened, toldSpace, leading, alerts]);
   const nodes = useMemo(
     () => toNodes(layout, (name, isOpen) => setOpened((before) => ({ ...before, [name]: isOpen }))),
     [layout],
@@ -171,7 +172,7 @@ function useAppsLayout(spaces: readonly Space[], room: Size, toldSpace: string |
 /** The namespaces to draw. */
 function useSpaces(isSimplified: boolean): readonly Space[] {
   const all = useApps((state) => state.spaces);
-  const hidden = usePage().scene.hidden && demoNamespace;
+  const hidden = usePage().scene.hidden?.name;
 
   return useMemo(
     () => all.filter(({ name, isSystem }) => name !== hidden && !(isSimplified && isSystem)),
@@ -187,7 +188,7 @@ function usePages(spaces: readonly Space[], marks: Marks, isPhone: boolean) {
     () => (focus ? [around(focus.space, focus.card)] : spaces),
     [focus, spaces],
   );
-  const expanded = focus?.space.isDemo === true ? focus.space.name : toldSpaceOf(spaces, marks);
+  const expanded = focus?.space.name ?? toldSpaceOf(spaces, marks);
 
   return { paging, shown, expanded, hasPager: isPhone && paging.order.length > 1 };
 }
@@ -334,9 +335,8 @@ interface CameraButtonsProps {
 
 /** Buttons for what is out of view. */
 function CameraButtons({ camera, hasAllTools }: CameraButtonsProps) {
-  const page = usePage();
   const say = useSay();
-  const { outside, hiddenDemo, show, fitAll } = camera;
+  const { outside, show, fitAll } = camera;
   const [first] = outside;
 
   return (
@@ -344,11 +344,6 @@ function CameraButtons({ camera, hasAllTools }: CameraButtonsProps) {
       {first !== undefined && (
         <Button onClick={() => show(first)} data-outside={outside.length}>
           {say(appsLabels.outside({ count: outside.length }))}
-        </Button>
-      )}
-      {hasAllTools && hiddenDemo !== undefined && page.can.runCommands && (
-        <Button onClick={() => removeDemo(page, hiddenDemo)} data-remove-hidden-demo>
-          {say(appsLabels['space.removeDemo']())}
         </Button>
       )}
       {hasAllTools && first !== undefined && (

@@ -3,22 +3,12 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import type { Space } from '#scene/model/apps/graph.ts';
 import { useSay } from '../../i18n/say.ts';
-import { runLine, traffic } from '../../store/commands/actions.ts';
-import type { Page } from '../../store/page.ts';
-import { usePage } from '../../store/hooks/use-page.ts';
 import { spaceWords, type Frame } from './layout.ts';
 import { useMarked } from './marks.ts';
 import { ChipView } from './pieces.tsx';
 import { toneOf } from './words.ts';
 import { appsLabels } from '../../labels/apps.ts';
 import css from './apps.module.css';
-
-/** Stops the visitors first, so that their requests don't show up as failures. */
-export function removeDemo(page: Page, { name, nodes }: Space): void {
-  for (const node of nodes)
-    if (node.kind === 'Visitors') traffic(page, { name: node.name, target: `web.${name}:80` }, 0);
-  page.errors.catch(runLine(page, `kubectl delete namespace ${name} --wait=false`));
-}
 
 export function FrameView({
   frame: { space, look, footHeight, alert },
@@ -28,7 +18,6 @@ export function FrameView({
   readonly toggle: (name: string, isOpen: boolean) => void;
 }) {
   const say = useSay();
-  const page = usePage();
   const isFolded = look === 'folded';
   const isUnwell = space.nodes.some(
     (node) => node.shape === 'card' && ['warn', 'bad'].includes(toneOf(node)),
@@ -62,16 +51,6 @@ export function FrameView({
               {isFolded ? folded : words.open}
             </small>
           </button>
-          {space.isDemo === true && page.can.runCommands && (
-            <button
-              type="button"
-              className={css.remove}
-              data-remove-demo
-              onClick={() => removeDemo(page, space)}
-            >
-              {say(appsLabels['space.remove']())}
-            </button>
-          )}
           {!isFolded && space.quota !== undefined && <Quota quota={space.quota} />}
         </div>
       )}

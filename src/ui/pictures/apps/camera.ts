@@ -6,7 +6,7 @@ import type { Rect } from './place-graph.ts';
 
 /** The maximum zoom factor for a small application. */
 const maxEnlargement = 1.4;
-/** About the size of the demo shop. */
+/** About the size of an app of three tiers. */
 const usualSize = { width: 800, height: 630 };
 
 /** The zoom that shows the whole picture, with the legend below it. */

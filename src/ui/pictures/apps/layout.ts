@@ -2,7 +2,8 @@
 // detail as fits. A workload is a *card*, a Service or the like is a *pill*, and a namespace is a
 // *space*, drawn as a frame. There are three levels, from the bottom of this file up:
 // 1. `layOutApps` chooses the density by trial: all cards in full if that fits, and otherwise
-//    compact cards, of which it enlarges as many as fit. The demo stays open if it has room.
+//    compact cards, of which it enlarges as many as fit. If even those don't fit, the namespaces
+//    that don't lead are collapsed.
 // 2. `layOutAt` packs the open namespaces into rows, with the collapsed ones below them.
 // 3. `layOutSpace` splits one namespace into connected graphs, which `place-graph.ts` arranges.
 //
@@ -79,6 +80,8 @@ export interface LayoutOptions {
   readonly detail: Detail | undefined;
   /** The namespaces that the user has collapsed or expanded. */
   readonly isOpen: Readonly<Record<string, boolean>>;
+  /** If given, the user's other namespaces make way for these. */
+  readonly leading?: readonly string[] | undefined;
   /** The title of each namespace's first problem. */
   readonly alerts?: ReadonlyMap<string, string>;
   /** A row that is too wide keeps this many boxes. Default: 2, for a picture that can be panned. */
@@ -104,8 +107,6 @@ const leastForFull = 320;
 const mostForFull = 24;
 /** Namespaces are collapsed once this many workloads are drawn. */
 const mostWorkloads = 40;
-/** The most workloads of the user's beside which the demo opens, and that turn compact for it. */
-const besideDemo = { most: 6, mostCompact: 2 };
 
 /** `placeGraph`, cached by its arguments as JSON, because the trials repeat most graphs. */
 const placeOnce = memoize(
@@ -318,9 +319,6 @@ function layOutSpace(
 const countWorkloads = ({ nodes }: Space): number =>
   nodes.filter(({ shape }) => shape === 'card').length;
 
-const removeButtonWidth = ({ say, measure }: Typesetting, { isDemo }: Space): number =>
-  isDemo === true ? measure(say(appsLabels['space.remove']()), 'tag') + 18 : 0;
-
 function foldedWidth(
   { say, measure }: Typesetting,
   space: Space,
@@ -332,7 +330,7 @@ function foldedWidth(
     measure(alert ?? say(appsLabels['space.unwell']()), 'tag'),
   );
 
-  return measure(title, 'chip') + status + removeButtonWidth({ say, measure }, space) + 54;
+  return measure(title, 'chip') + status + 54;
 }
 
 /**
@@ -349,7 +347,7 @@ export function spaceWords(
       folded: say(appsLabels['space.custom']({ count: space.nodes.length })),
     };
   return {
-    title: space.isDemo === true ? say(appsLabels['space.demo']({ name: space.name })) : space.name,
+    title: space.name,
     open: say(appsLabels['space.namespace']()),
     folded: say(appsLabels['space.well']({ count: countWorkloads(space) })),
   };
@@ -364,7 +362,7 @@ function layOutAt(
   let drawn = 0;
   const open = spaces.filter((space) => {
     const hasRoom = drawn === 0 || drawn + countWorkloads(space) <= mostWorkloads;
-    const opensByDefault = !space.isSystem && space.isDemo !== true && hasRoom;
+    const opensByDefault = !space.isSystem && hasRoom;
     const opens = isOpen[space.name] ?? opensByDefault;
     if (opens) drawn += countWorkloads(space);
     return opens;
@@ -379,7 +377,6 @@ function layOutAt(
       ? 0
       : type.measure(spaceWords(type.say, space).title, 'title') +
         110 +
-        removeButtonWidth(type, space) +
         (space.quota === undefined ? 0 : 290);
     const chipsWidth = chips.reduce((sum, width) => sum + width + 6, 0);
     const wantedWidth = Math.min(Math.max(headWidth, chipsWidth), room.width - 2 * side);
@@ -388,10 +385,7 @@ function layOutAt(
     // The first row may move up into the header, as long as it doesn't cover the namespace's name.
     const isClear = content
       .at({ x: (inner - content.width) / 2, y: 0 })
-      .nodes.every(
-        ({ x, y }) =>
-          y > frame.head || (x > headWidth && space.quota === undefined && space.isDemo !== true),
-      );
+      .nodes.every(({ x, y }) => y > frame.head || (x > headWidth && space.quota === undefined));
     const headOfFrame = isClear && content.height > 0 ? 12 : frame.head + 6;
     const head = isBare ? 0 : headOfFrame;
     const look = isBare ? 'bare' : 'open';
@@ -466,35 +460,25 @@ const countHidden = ({ chips, places }: Card): number => chips.length + Number(p
 const fitsWhole = ({ width, height }: Size, room: Size): boolean =>
   width <= room.width && height <= room.height;
 
-/** The user's app beside the demo that visitors use, if both fit. All of their cards look alike. */
-function layOutWithDemo(type: Typesetting, spaces: readonly Space[], options: LayoutOptions) {
-  const { room, detail, isOpen } = options;
-  const demo = spaces.find(
-    ({ isDemo, nodes }) => isDemo === true && nodes.some(({ kind }) => kind === 'Visitors'),
-  );
-  const ownCards = spaces
-    .filter((space) => space !== demo && !space.isSystem)
-    .flatMap(({ nodes }) => nodes.filter(({ shape }) => shape === 'card'));
-  if (demo === undefined || isOpen[demo.name] === false || ownCards.length > besideDemo.most)
-    return undefined;
-
-  const mayShrink = isOpen[demo.name] === true || ownCards.length <= besideDemo.mostCompact;
-  const densities: readonly (Density | false)[] = [
-    detail !== 'compact' && { detail: 'full' },
-    detail !== 'compact' && { detail: 'full', isTight: true },
-    (detail === 'compact' || (detail === undefined && mayShrink)) && { detail: 'compact' },
-  ];
-  const opened = { ...options, isOpen: { ...isOpen, [demo.name]: true } };
-  return densities
-    .flatMap((density) => (density ? layOutAt(type, spaces, opened, density) : []))
-    .find((layout) => fitsWhole(layout, room));
-}
-
-export const layOutApps = (
+export function layOutApps(
   type: Typesetting,
   spaces: readonly Space[],
   options: LayoutOptions,
-): AppsLayout => layOutWithDemo(type, spaces, options) ?? layOutToFit(type, spaces, options);
+): AppsLayout {
+  const { room, isOpen, leading } = options;
+  const whole = layOutToFit(type, spaces, options);
+  const others = spaces.filter(
+    ({ name, isSystem }) => !isSystem && leading?.includes(name) === false,
+  );
+  if (others.length === 0 || fitsNodes(whole, room)) return whole;
+
+  const collapsed = Object.fromEntries(others.map(({ name }) => [name, false]));
+  return layOutToFit(type, spaces, { ...options, isOpen: { ...collapsed, ...isOpen } });
+}
+
+/** The collapsed namespaces below them may be out of view. */
+const fitsNodes = ({ width, nodes }: AppsLayout, room: Size): boolean =>
+  width <= room.width && nodes.every(({ y, height }) => y + height <= room.height);
 
 function layOutToFit(
   type: Typesetting,
@@ -503,8 +487,7 @@ function layOutToFit(
 ): AppsLayout {
   const { room } = options;
   const layOut = (density: Density) => layOutAt(type, spaces, options, density);
-  const fits = ({ width, nodes }: AppsLayout) =>
-    width <= room.width && nodes.every(({ y, height }) => y + height <= room.height);
+  const fits = (layout: AppsLayout) => fitsNodes(layout, room);
   if (options.detail === 'full') return layOut({ detail: 'full' });
 
   const compact = layOut({ detail: 'compact' });

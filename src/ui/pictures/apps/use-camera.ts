@@ -47,9 +47,7 @@ export function useCamera(layout: AppsLayout, room: Rect, scale: number, marks: 
   );
   const focus = subject ?? troubled;
   const view = moved ?? (focus === undefined ? resting : reveal(resting, focus, room));
-  const folded = layout.frames.filter(
-    ({ look, space }) => look === 'folded' && !space.isSystem && space.isDemo !== true,
-  );
+  const folded = layout.frames.filter(({ look, space }) => look === 'folded' && !space.isSystem);
 
   return {
     view,
@@ -57,10 +55,6 @@ export function useCamera(layout: AppsLayout, room: Rect, scale: number, marks: 
     /** The nodes that are highlighted, selected or hovered. */
     wanted,
     outside: [...layout.nodes, ...folded].filter((each) => !isInView(view, each, room, 0.8)),
-    /** The collapsed demo shop, if the user's application has pushed it out of view. */
-    hiddenDemo: layout.frames.find(
-      (each) => each.look === 'folded' && each.space.isDemo && !isInView(view, each, room, 0.8),
-    )?.space,
     /** The system's collapsed namespaces that the edge would cut in half. */
     cutSpaces: layout.frames
       .filter((each) => each.look === 'folded' && each.space.isSystem)

@@ -240,8 +240,7 @@ function ingressOfVisitors({ traffic, objects }: SceneState) {
 const maxNameLength = 10;
 
 /** The line's label, and the x at which the line starts after it. */
-function visitorsLabel(name: string | undefined, isShop: boolean) {
-  if (isShop) return { label: headings.shopVisitors(), start: 178 };
+function visitorsLabel(name: string | undefined) {
   if (name === undefined) return { label: headings.visitors(), start: 150 };
 
   const short = name.length > maxNameLength ? `${name.slice(0, maxNameLength - 1)}…` : name;
@@ -259,17 +258,14 @@ function Visitors({ y, content }: { readonly y: number; readonly content: MapCon
         ({ id }) => content.visitorIds?.includes(id) ?? true,
       );
 
-      return visitorsOutcome(drawn, content.demo);
+      return visitorsOutcome(drawn);
     }),
   );
-  const { percent, isDemo, name: service } = outcome;
+  const { percent, name: service } = outcome;
   const light = useElementLight('machine:traffic', 'machine:traffic');
   const ingress = useScene(ingressOfVisitors);
 
-  // Below the user's own app, "Visitors all succeed" would seem to be about that app.
-  const isNamed = isDemo && content.demo !== undefined && !content.reservesRow;
-
-  const { label, start } = visitorsLabel(service, isNamed);
+  const { label, start } = visitorsLabel(service);
   const entries = columns.filter(
     (column) => column.machines.some((name) => machines.get(name)?.on) && gutterOf(column) > start,
   );
@@ -288,13 +284,7 @@ function Visitors({ y, content }: { readonly y: number; readonly content: MapCon
         <path className={css.visitorsLine} d={lines.map(pathOf).join('')} />
       </svg>
       <div className={css.visitors} style={{ top: y - 9 }}>
-        <button
-          type="button"
-          tabIndex={-1}
-          data-thing="machine:traffic"
-          data-light={light}
-          data-aside={isNamed && percent === 0}
-        >
+        <button type="button" tabIndex={-1} data-thing="machine:traffic" data-light={light}>
           <Users size={14} aria-hidden="true" />
           <b>{say(label)}</b>
           {percent !== undefined && <span data-bad={isBad}>{say(note)}</span>}

@@ -12,6 +12,7 @@ export const headings = defineTexts('map.row', {
   controlPlane: 'Control plane',
   masters: 'Masters',
   namespace: 'namespace',
+  demo: 'a demo:',
   revision: 'Revision {{number}}, {{ready}}/{{wanted}}',
   newImage: 'new: {{image}}',
   oldImage: 'old: {{image}}',
@@ -25,7 +26,6 @@ export const headings = defineTexts('map.row', {
   addWorker: 'Add a worker',
   visitors: 'Visitors',
   visitorsOf: '{{name}} visitors',
-  shopVisitors: 'Shop visitors',
 });
 
 export const notes = defineTexts('map.note', {

@@ -65,7 +65,7 @@ function merge(versions: readonly Space[], maxMarks: number): readonly Space[] {
       ({ id }) => id,
     );
 
-    return { ...space, nodes, wires, isDemo: false };
+    return { ...space, nodes, wires };
   });
 }
 

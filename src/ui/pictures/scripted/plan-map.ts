@@ -77,7 +77,6 @@ function contentOf(
     timedPods: new Set(timedPodsOf(scene)),
     tray: { pods: trayPodsOf(rows, heldPods, startMs), sparesHub: isBalancerOfNote(scene, lit) },
     outside: [],
-    demo: undefined,
     reservesRow: false,
     hasVisitors: hasVisitors(scene) && visitors.length > 0,
     visitorIds: visitors.map(({ id }) => id),

@@ -24,7 +24,7 @@ describe('scene store', () => {
     ] as unknown as SceneRecord[];
     const own = pod('a', 'n');
 
-    const scene = new SceneStore(true);
+    const scene = new SceneStore('shop');
     scene.restart([...others, cart, own]);
     scene.applyFrame([{ ...none, updated: [cart] }]);
     expect([...scene.records()]).toEqual([own]);

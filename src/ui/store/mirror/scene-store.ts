@@ -22,7 +22,7 @@ import type {
 import { containerOfProcess } from '#scene/record/well-known.ts';
 import { podElementId, type ElementId } from '#scene/tell/story/story.ts';
 import { Store } from '../base/store.ts';
-import { HiddenDemo } from './hidden-demo.ts';
+import { HiddenNamespace } from './hidden-namespace.ts';
 import { isSystem } from './system-pods.ts';
 import { memoizeByIdentity } from '#lib/memoize.ts';
 import { rankRecords } from '#scene/model/subject.ts';
@@ -190,11 +190,11 @@ export class SceneStore extends Store<SceneState> {
   private readonly colors = new Map<string, number>();
   private readonly versions: string[] = [];
   /** What an embed's author has left out of the pictures. */
-  readonly hidden: HiddenDemo | undefined;
+  readonly hidden: HiddenNamespace | undefined;
 
-  constructor(hidesDemo = false) {
+  constructor(hiddenNamespace?: string) {
     super(emptyScene(0));
-    this.hidden = hidesDemo ? new HiddenDemo() : undefined;
+    this.hidden = hiddenNamespace === undefined ? undefined : new HiddenNamespace(hiddenNamespace);
   }
 
   /** One batch of changes, written together. */

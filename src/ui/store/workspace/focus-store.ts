@@ -1,6 +1,7 @@
 // What the map has open, and its layer. In free play, only the user's clicks change them.
 import type { ChosenFocus } from '#scene/draw/map/choose-focus.ts';
 import { isRowId, noFocus, type Focus, type LayerName } from '#scene/draw/map/focus.ts';
+import { parseRef } from '#scene/model/catalog.ts';
 import type { ElementId } from '#scene/tell/story/story.ts';
 import { Store } from '../base/store.ts';
 
@@ -10,6 +11,8 @@ export interface FocusState {
   readonly needsControlPlane: boolean;
   /** The rows that the latest input changed. Slow motion may not have shown them yet. */
   readonly changedRows: readonly ElementId[];
+  /** The namespaces of the latest input that changed a row. The others fold first. */
+  readonly touchedNamespaces: readonly string[];
   /** The pointer is on a row's buttons, so the map neither folds nor scrolls by itself. */
   readonly isHeldStill: boolean;
 }
@@ -18,6 +21,7 @@ const initial: FocusState = {
   focus: noFocus,
   needsControlPlane: false,
   changedRows: [],
+  touchedNamespaces: [],
   isHeldStill: false,
 };
 
@@ -97,6 +101,9 @@ export class FocusStore extends Store<FocusState> {
   }
 
   setChangedRows(changedRows: readonly ElementId[]): void {
-    if (changedRows.join() !== this.state.changedRows.join()) this.setState({ changedRows });
+    if (changedRows.join() === this.state.changedRows.join()) return;
+
+    const touched = [...new Set(changedRows.map((id) => parseRef(id).namespace))];
+    this.setState({ changedRows, ...(touched.length > 0 && { touchedNamespaces: touched }) });
   }
 }

@@ -233,11 +233,15 @@ describe('a node', () => {
       `));
 
   it.each([
-    ['two without power', single().powerOff('w1', 'w2'), 'down: w1 and w2 are powered off'],
+    [
+      'two without power',
+      single().powerOff('w1', 'w2'),
+      'down: w1 and w2 are powered off / web has no serving pods',
+    ],
     [
       'two for different reasons',
       single().powerOff('w1').fault('w2', '*'),
-      'down: w1 and w2 aren’t reporting',
+      'down: w1 and w2 aren’t reporting / web has no serving pods',
     ],
     [
       'one cut off',
@@ -425,15 +429,15 @@ describe('visitors', () => {
       'degraded: Some db requests fail',
     ));
 
-  it('of the demo shop count only until the user has an app', () => {
+  it('count beside an app in another namespace too', () => {
     const shop = { namespace: 'shop' };
-    const demo = () =>
+    const visited = () =>
       cluster()
-        .workload('web', { ...shop, container: { image: 'example.com/shop/web' } })
+        .workload('web', { ...shop })
         .service('web', {}, { metadata: shop })
         .visitors('web.shop', '..xxxx');
-    expect(demo().health).toBe('down: All shop requests fail');
-    expect(demo().workload('mine').health).toBe('well: No problems found in the API objects');
+    expect(visited().health).toBe('down: All web requests fail');
+    expect(visited().workload('mine').health).toBe('down: All web requests fail');
   });
 
   it('aren’t said to get responses on the strength of outdated ones', () => {

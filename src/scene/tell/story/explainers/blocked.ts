@@ -149,7 +149,7 @@ export function describeObstacle(blocker: Blocker, now: Snapshot): Sentence {
 
 /** The work that waits. */
 export const describeUndone = (blocker: Blocker, now: Snapshot): Sentence =>
-  now.ranking.locate(undone[blocker.work](paramsOf(blocker, now)), blocker.objects.map(parseRef));
+  undone[blocker.work](paramsOf(blocker, now));
 
 function viewOf(blocker: Blocker): Pick<Draft, 'closeUp' | 'object'> {
   const { state, work } = blocker;
@@ -291,10 +291,7 @@ export const resumed = defineExplainer({
       .map(({ untilMs }) => untilMs - first.atMs);
 
     yield {
-      sentence: now.ranking.locate(
-        text(paramsOf({ ...first.data.blocker, objects }, now)),
-        objects.map(parseRef),
-      ),
+      sentence: text(paramsOf({ ...first.data.blocker, objects }, now)),
       closeUp: undefined,
       highlighted: objects.slice(0, 12).map(elementIdOf),
       waitMs: resumeMs + Math.max(isUnnoticed ? noticeMs : 0, ...backoffsMs),

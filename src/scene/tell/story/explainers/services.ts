@@ -134,10 +134,7 @@ const endpoints = (change: 'added' | 'removed') =>
       const followed = group.find((each) => podsOf(each).includes(nameOf(pod)));
       if (change === 'added' && isStillStarting(lastOf(group), story)) return;
 
-      const emptied = group.find(
-        (each) =>
-          leavesNoEndpoint(each, story) && (!each.isBackgroundDemo || group[0].isBackgroundDemo),
-      );
+      const emptied = group.find((each) => leavesNoEndpoint(each, story));
       const shown = followed ?? emptied ?? group[0];
       const { workload: ref = '' } = shown;
       // The controller may react to the pods before the same command deletes their Service.

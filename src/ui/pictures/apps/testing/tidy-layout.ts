@@ -19,8 +19,7 @@ export function expectTidyLayout(spaces: readonly Space[]): void {
     const { nodes, wires } = layOutApps(type, spaces, {
       room: { width: 1000, height: 700 },
       detail,
-      // The demo would otherwise start collapsed.
-      isOpen: { shop: true },
+      isOpen: {},
     });
     expect(nodes.length).toBeGreaterThan(1);
     expect(

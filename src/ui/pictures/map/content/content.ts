@@ -27,8 +27,10 @@ export interface MapContent {
   readonly tray?: { readonly pods: readonly string[]; readonly sparesHub: boolean };
   /** The registries and cloud APIs to show, most important first. */
   readonly outside: readonly string[];
-  /** The demo shop's namespace, while it may make way for the user's own rows. */
-  readonly demo: string | undefined;
+  /** If given, the user's other namespaces make way for these. */
+  readonly leadingNamespaces?: readonly string[] | undefined;
+  /** What a namespace's heading says in place of the word "namespace". */
+  readonly namespaceLabels?: Readonly<Record<string, Sentence>> | undefined;
   /** Whether an empty row is kept for the user's first app. */
   readonly reservesRow: boolean;
   readonly hasVisitors: boolean;
@@ -54,7 +56,7 @@ export interface Fit {
   readonly roomyHeight?: number | undefined;
   /** What a very low pane leaves out, so that pods are in view. */
   readonly omits?: 'lane' | 'lane-and-agents';
-  /** Whether the demo shop and the add-ons are one line each. */
+  /** Whether the add-ons, and the namespaces that don't lead, are one line each. */
   readonly areExtrasFolded: boolean;
   /** The width of the labels at the left. */
   readonly side: number;

@@ -1,4 +1,5 @@
 // The map's workload rows: which pods belong together, and which Services send to them.
+import type { Sentence } from '#text/text.ts';
 import { selects } from '#scene/judge/diagnosis/impact.ts';
 import type { ObjectRecord, PodRecord } from '#scene/record/records.ts';
 import { rowId } from '#scene/draw/map/focus.ts';
@@ -50,6 +51,8 @@ export interface Row {
   readonly lines: readonly ServiceLine[];
   /** The diagnosis says that it's broken, even if its pods only seem to be waiting. */
   readonly hasProblem?: boolean;
+  /** For a heading: what it says in place of the word "namespace". */
+  readonly caption?: Sentence | undefined;
 }
 
 export function createRow(kind: Row['kind'], id: string, fields: Partial<Row> = {}): Row {

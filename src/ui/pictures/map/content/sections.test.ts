@@ -25,7 +25,10 @@ const rowsOf = (text: string) =>
 
 /** Each section as `heading: rows`, with those that are folded into the heading in brackets. */
 function outline(text: string, fields: Partial<MapContent>, fit: object): string {
-  const asked = content([], rowsOf(text), { demo: 'shop', ...fields });
+  const asked = content([], rowsOf(text), {
+    leadingNamespaces: text.includes('a/') ? ['a'] : undefined,
+    ...fields,
+  });
   const sections = sectionsOf(asked, {
     areExtrasFolded: false,
     side: 200,

@@ -37,16 +37,14 @@ function prefixOf(rows: readonly Row[], side: number): string {
 type Sharing = Pick<Fit, 'areExtrasFolded' | 'side'>;
 
 function isFolded(namespace: string, rows: readonly Row[], content: MapContent, fit: Sharing) {
-  const { focus, demo } = content;
+  const { focus, leadingNamespaces } = content;
   if (focus.subject.includes(namespaceId(namespace))) return false;
   if (focus.folded.includes(namespaceId(namespace)) || isSystem({ namespace })) return true;
 
-  const isExtra = (each: string) => each === demo || isSystemNamespace(each);
-  const hasOwnApp = content.rows.some((row) => !isExtra(row.namespace));
   const hasSubject = rows.some(({ elementId }) => focus.subject.includes(elementId));
-  // The demo counts as the user's until they deploy something.
-  const canFold = isExtra(namespace) && !hasSubject && (hasOwnApp || namespace !== demo);
-  return canFold && fit.areExtrasFolded;
+  // Pods that no API object describes have no namespace, and so no heading to fold into.
+  const makesWay = namespace !== '' && leadingNamespaces?.includes(namespace) === false;
+  return (isSystemNamespace(namespace) || makesWay) && !hasSubject && fit.areExtrasFolded;
 }
 
 /** After a node's boot, its pods are Unknown for a moment. That isn't worth unfolding a row for. */
@@ -63,9 +61,10 @@ function sectionOf(
   const folds = isFolded(namespace, all, content, fit);
   // Each runtime counts its own system pods.
   const hasSquares = !isSystem({ namespace });
-  // The shop is above the user's rows, so its failures show in its squares and push nothing down.
+  // A namespace that made way may be above the open rows, so its failures show in its squares and
+  // push nothing down.
   const showsFailures =
-    namespace !== content.demo && !focus.folded.includes(namespaceId(namespace));
+    isSystemNamespace(namespace) && !focus.folded.includes(namespaceId(namespace));
   const standsOut = (row: Row) =>
     focus.subject.includes(row.elementId) ||
     (showsFailures && isFailing(row) && !isRebooting(row)) ||
@@ -88,6 +87,7 @@ function sectionOf(
   const heading = createRow('namespace', namespaceId(namespace), {
     namespace,
     name: namespace,
+    caption: content.namespaceLabels?.[namespace],
     pods: foldedRows.flatMap(({ pods }) => pods),
     hasProblem: foldedRows.some(isFailing),
     ready: all.reduce((sum, { ready }) => sum + ready, 0),

@@ -4,15 +4,12 @@ import { pod } from '../testing/literals.ts';
 import { rowsOf } from './rows.ts';
 import { trayPodsOf } from './tray.ts';
 
-it('leaves out a pod that is in no story, unless the playback holds it or it fits nowhere', () => {
-  const pending = { mark: 'pending', namespace: 'shop', createdMs: 5000 } as const;
+it('has the new Pending pods, and an older one only while the playback holds it', () => {
   const pods = [
-    pod('passing', '', pending),
-    pod('held', '', pending),
-    pod('stuck', '', { ...pending, unschedulable: '3 Insufficient cpu' }),
+    pod('new', '', { mark: 'pending', createdMs: 5000 }),
+    pod('held', '', { mark: 'pending', createdMs: 1000 }),
+    pod('old', '', { mark: 'pending', createdMs: 1000 }),
   ];
-  const inTray = (aside?: string) => trayPodsOf(rowsOf(pods, []), ['pod:held'], 5000, aside);
 
-  expect(inTray()).toHaveLength(3);
-  expect(inTray('shop')).toEqual(['pod:stuck', 'pod:held']);
+  expect(trayPodsOf(rowsOf(pods, []), ['pod:held'], 5000)).toEqual(['pod:new', 'pod:held']);
 });

@@ -31,21 +31,15 @@ export const withHeld = (
     ? pods
     : pods.map((pod) => (pod.node !== '' && ids.includes(pod.id) ? beforeBinding(pod) : pod));
 
-/**
- * The ids of the tray's pods. `sinceMs` is when the latest input, or the open step, began. The pods of
- * `asideNamespace` are in no story, so they don't pass through, under a title about others.
- */
+/** The ids of the tray's pods. `sinceMs` is when the latest input, or the open step, began. */
 export function trayPodsOf(
   rows: readonly Row[],
   heldIds: readonly string[],
   sinceMs: number,
-  asideNamespace?: string,
 ): readonly string[] {
   // A creation timestamp has whole seconds.
   const isNew = ({ createdMs }: PodRecord) => createdMs > sinceMs - 1000;
-  const isAside = ({ namespace, unschedulable }: PodRecord) =>
-    namespace === asideNamespace && unschedulable === undefined;
-  const belongs = (pod: PodRecord) => heldIds.includes(pod.id) || (isNew(pod) && !isAside(pod));
+  const belongs = (pod: PodRecord) => heldIds.includes(pod.id) || isNew(pod);
   const pods = rows
     .filter((row) => !isSystem(row))
     .flatMap((row) => row.pods.filter((pod) => pod.mark === 'pending' && belongs(pod)));

@@ -5,7 +5,10 @@ import { shallow, useShallow } from 'zustand/shallow';
 import { cloudBalancer } from '#scene/record/well-known.ts';
 import { controlPlaneId, namespaceId, type Focus } from '#scene/draw/map/focus.ts';
 import { objectElementId, type ElementId } from '#scene/tell/story/story.ts';
-import { demoNamespace } from '#scene/model/subject.ts';
+import { demoNamespace } from '#session/run/opening.ts';
+import { demoIn } from '../../../store/mirror/demo.ts';
+import { useLeadingNamespaces } from '../../../store/hooks/leading-namespaces.ts';
+import { headings } from '../texts.ts';
 import { say } from '../../../i18n/say.ts';
 import { partsTaught } from '../../../store/lesson/lesson-store.ts';
 import { rankScene, type SceneState, machineFacts } from '../../../store/mirror/scene-store.ts';
@@ -109,12 +112,7 @@ function useTray(rows: readonly Row[], held: readonly string[], mentioned: reado
     phase === 'list' ? Infinity : stepStartedMs,
   );
   const sinceMs = Math.min(inputMs, stepMs);
-  const aside = useScene((scene) =>
-    rankScene(scene).demo === 'background' ? demoNamespace : undefined,
-  );
-  const pods = useSame(
-    useMemo(() => trayPodsOf(rows, held, sinceMs, aside), [rows, held, sinceMs, aside]),
-  );
+  const pods = useSame(useMemo(() => trayPodsOf(rows, held, sinceMs), [rows, held, sinceMs]));
   const sparesHub = useScene((scene) => pods.length > 0 && isBalancerOfNote(scene, mentioned));
 
   return useMemo(() => ({ pods, sparesHub }), [pods, sparesHub]);
@@ -171,7 +169,7 @@ function useRecent(named: readonly string[]): readonly string[] {
   return recent;
 }
 
-/** The nodes of the user's pods, and then those of the demo's. */
+/** The nodes of the visited pods, and then those of the user's others. */
 function hostsByRank(rows: readonly Row[], scene: SceneState): readonly string[] {
   const ranked = rows.filter((row) => !isSystem(row)).sort(rankScene(scene).compare);
   return [...new Set(ranked.flatMap(({ pods }) => pods.map(({ node }) => node)))];
@@ -211,7 +209,8 @@ export function useMapContent(isQuiet: boolean): MapContent {
   const timed = useScene(useShallow(timedPodsOf));
   const appClient = useAppClient();
   const sends = useScene(hasVisitors) || appClient !== undefined;
-  const isDemo = useScene((state) => rankScene(state).demo !== 'absent');
+  const isFirstScreen = useScene((state) => demoIn(state) === 'alone') && can.saveWork;
+  const leadingNamespaces = useLeadingNamespaces();
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
 
   const podsOf = (ids: readonly ElementId[]) => podsAmong(scene.state, ids);
@@ -257,8 +256,9 @@ export function useMapContent(isQuiet: boolean): MapContent {
       timedPods: new Set(timed),
       tray,
       outside,
-      demo: isDemo ? demoNamespace : undefined,
-      reservesRow: isDemo && can.saveWork && isUntouched,
+      leadingNamespaces,
+      namespaceLabels: isFirstScreen ? { [demoNamespace]: headings.demo() } : undefined,
+      reservesRow: isFirstScreen && isUntouched,
       hasVisitors:
         sends || [...objects.values()].some(({ summary }) => summary.startsWith('LoadBalancer')),
       canAddWorker: can.runCommands && !isQuiet && !isInLesson && isOwnCluster,
@@ -280,7 +280,8 @@ export function useMapContent(isQuiet: boolean): MapContent {
     timed,
     sends,
     recent,
-    isDemo,
+    isFirstScreen,
+    leadingNamespaces,
     isInLesson,
     isQuiet,
     language,

@@ -14,14 +14,11 @@ const client = (target: string, ok: number, failed: number): TrafficRecord => ({
 const shop = client('web.shop:80', 0, 5);
 
 it.each([
-  [[shop, client('hello.default', 10, 0)], { percent: 0, isDemo: false, name: 'hello' }],
-  [[shop, client('hello.default', 0, 0)], { percent: 100, isDemo: true }],
-  [
-    [client('a.default', 10, 0), client('b.default', 5, 5)],
-    { percent: 50, isDemo: false, name: 'b' },
-  ],
+  [[shop, client('hello.default', 10, 0)], { percent: 100, name: 'web' }],
+  [[shop, client('hello.default', 0, 0)], { percent: 100 }],
+  [[client('a.default', 10, 0), client('b.default', 5, 5)], { percent: 50, name: 'b' }],
 ])("never adds two apps' requests together (%#)", (traffic, outcome) => {
-  expect(visitorsOutcome(traffic, 'shop')).toEqual({ ...outcome, failed: expect.any(Number) });
+  expect(visitorsOutcome(traffic)).toEqual({ ...outcome, failed: expect.any(Number) });
 });
 
 it.each([

@@ -3,28 +3,26 @@
 import type { Sentence } from '#text/text.ts';
 import { failedPercent, recentStatus } from '#scene/judge/diagnosis/visitors.ts';
 import type { TrafficRecord } from '#scene/record/records.ts';
-import { parseAddress, serviceOfTarget } from '#wire/address.ts';
+import { parseAddress } from '#wire/address.ts';
 import { notes } from '../texts.ts';
 
 /**
- * The user's own visitors who fare worst, or else those of the namespace `demo`. `name` is set for
- * the user's Service if there are other visitors too. `failed` counts all of the record's failures.
+ * The visitors who fare worst. `name` is their Service, if there are other visitors too. `failed`
+ * counts all of the record's failures.
  */
-export function visitorsOutcome(traffic: Iterable<TrafficRecord>, demo: string | undefined) {
+export function visitorsOutcome(traffic: Iterable<TrafficRecord>) {
   const running = [...traffic]
     .filter(({ ratePerSecond }) => ratePerSecond > 0)
     .sort((a, b) => (failedPercent(b) ?? -1) - (failedPercent(a) ?? -1));
-  const own = running.find(({ target }) => serviceOfTarget(target).namespace !== demo);
-  const shown = own ?? running[0];
+  const [shown] = running;
 
-  const host = own && running.length > 1 ? parseAddress(own.target).host : undefined;
+  const host = shown && running.length > 1 ? parseAddress(shown.target).host : undefined;
   const status = shown && recentStatus(shown);
   return {
     code: status?.code,
     codePercent: status?.percent,
     percent: shown && failedPercent(shown),
     failed: shown?.seconds.reduce((sum, second) => sum + second.failed, 0) ?? 0,
-    isDemo: own === undefined,
     name: host?.replace(/\.[a-z].*/, ''),
   };
 }

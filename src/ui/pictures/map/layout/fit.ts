@@ -127,7 +127,7 @@ function chooseSize(content: MapContent, size: Size, { scale = 1, isComposed }: 
   return { ...fit, areExtrasFolded: false };
 }
 
-/** Folds the demo shop and the add-ons, and then the control plane, until the rows fit. */
+/** Folds the add-ons and the untouched namespaces, and then the control plane, until the rows fit. */
 function fold(content: MapContent, size: Size, full: Fit, options: FitOptions): Fit {
   const { needsControlPlane, isComposed, current } = options;
   const { subject, folded } = content.focus;

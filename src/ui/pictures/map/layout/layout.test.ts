@@ -306,7 +306,10 @@ describe('who gets the space', () => {
       all.flatMap(({ objects }) => objects),
     );
 
-    return plainContent(machinesOf('ha'), rows, { demo: 'shop', ...more });
+    return plainContent(machinesOf('ha'), rows, {
+      leadingNamespaces: [names.length > 0 || more.rows ? 'default' : 'shop'],
+      ...more,
+    });
   }
 
   const open = (...subject: string[]) => ({ focus: { ...noFocus, subject } });

@@ -305,7 +305,7 @@ function Heading({ placed: { row, y, label, marks, heading } }: RowProps) {
   const { width } = useLayout();
   const { isFolded = false, prefix = '' } = heading ?? {};
   const Chevron = isFolded ? ChevronRight : ChevronDown;
-  const word = say(headings.namespace());
+  const word = say(row.caption ?? headings.namespace());
   // Without squares, the heading may reach over the first column.
   const room = marks.length > 0 ? label.w : Math.min(width, label.w + 200);
   const free = (marks.length > 0 ? room : label.w) - measure(row.name, true) - 16;

@@ -1,8 +1,7 @@
 // A closed row of the user's shows the buttons that scale it, while it has the mouse or the keyboard.
 import { useState } from 'react';
-import { rankScene } from '../../../store/mirror/scene-store.ts';
 import { isSystem } from '../../../store/mirror/system-pods.ts';
-import { useLesson, usePage, useScene } from '../../../store/hooks/use-page.ts';
+import { useLesson, usePage } from '../../../store/hooks/use-page.ts';
 import type { Row } from '../content/rows.ts';
 
 /** `object` is the row's workload while its buttons should show. `handlers` are for the whole row. */
@@ -11,9 +10,7 @@ export function usePointedRow(row: Row, isClosed: boolean) {
   const [isHovered, setHovered] = useState(false);
   const [isFocused, setFocused] = useState(false);
   const isFreePlay = useLesson(({ phase }) => phase === 'list') && runCommands && showActivity;
-  const isOwn = useScene(
-    (scene) => (isHovered || isFocused) && !isSystem(row) && !rankScene(scene).isDemo(row),
-  );
+  const isOwn = (isHovered || isFocused) && !isSystem(row);
 
   const handlers = {
     onPointerEnter: ({ pointerType }) => setHovered(pointerType !== 'touch'),

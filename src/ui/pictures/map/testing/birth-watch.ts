@@ -75,11 +75,7 @@ export class BirthWatch {
 
     const isOfSystem = ({ data }: Effect<'write'>) =>
       isSystem({ namespace: data.object.metadata.namespace ?? '' });
-    const namesDemo = effects.find(
-      ({ actor, object }) => actor === 'user' && object,
-    )?.isBackgroundDemo;
-    const isOfDemo = ({ isBackgroundDemo }: Effect) => isBackgroundDemo === true && !namesDemo;
-    const isDrawn = (write: Effect<'write'>) => !isOfSystem(write) && !isOfDemo(write);
+    const isDrawn = (write: Effect<'write'>) => !isOfSystem(write);
     const overLimit = hopsOf(bursts, 'changes').flatMap(({ places = [], durationMs }) =>
       durationMs === 0 ? places : [],
     );
@@ -94,7 +90,6 @@ export class BirthWatch {
       );
 
       if (isOfSystem(binding)) return 'a system pod';
-      if (isOfDemo(binding)) return 'of the folded demo';
       if (
         placed === 'kube-scheduler' &&
         (created === creator || !creation) &&

@@ -77,7 +77,6 @@ export const content = (
   namedLoops: [],
   timedPods: new Set(),
   outside: [],
-  demo: undefined,
   reservesRow: false,
   hasVisitors: true,
   canAddWorker: false,

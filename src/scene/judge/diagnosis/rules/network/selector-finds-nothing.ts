@@ -2,7 +2,6 @@
 import { defineTexts } from '#text/text.ts';
 import { matchesMap, type Labels } from '#api/meta/labels.ts';
 import { parseRef } from '../../../../model/catalog.ts';
-import { rankApplication } from '../../../../model/subject.ts';
 import { findNearMiss } from '../../../../model/apps/near-miss.ts';
 import { setField, describe, formatLabels, kubectl, type Rule } from '../../problem.ts';
 import { isRequested } from '../../routes.ts';
@@ -57,9 +56,7 @@ export const selectorFindsNothing: Rule = {
         continue;
 
       const meant = findNearMiss(app, service);
-      const elsewhere = app.workloads.find(
-        (each) => !rankApplication(app).isDemo(each) && matchesMap(selector, each.labels),
-      )?.namespace;
+      const elsewhere = app.workloads.find((each) => matchesMap(selector, each.labels))?.namespace;
       const sought = { name: service.name, selector: formatLabels(selector) };
       let sentence = texts.usual(sought);
       if (elsewhere !== undefined) sentence = texts.elsewhere({ ...sought, elsewhere });

@@ -3,7 +3,6 @@
 import { defineTexts } from '#text/text.ts';
 import { findMeant } from '#lib/distance.ts';
 import { isOwn } from '../../../../model/application.ts';
-import { rankApplication } from '../../../../model/subject.ts';
 import { kubectl, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.unknown-host', {
@@ -47,9 +46,7 @@ export const unknownHost: Rule = {
         const isInCluster = basis !== 'guessed' && (isAddress || hasNamespace);
         const elsewhere = app.catalog
           .list('Service')
-          .find(
-            (each) => isInCluster && each.name === name && !rankApplication(app).isDemo(each),
-          )?.namespace;
+          .find((each) => isInCluster && each.name === name)?.namespace;
         const hasNearMatch = (meant ?? elsewhere) !== undefined;
         if (!isAddress && !hasNearMatch) continue;
 

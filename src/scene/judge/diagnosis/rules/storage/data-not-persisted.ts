@@ -6,7 +6,6 @@ import {
   isWithin,
   losesData,
 } from '../../../../model/apps/database-storage.ts';
-import { rankApplication } from '../../../../model/subject.ts';
 import type { Application, Workload } from '../../../../model/application.ts';
 import { isOfCluster, setField, type Finding, type Rule } from '../../problem.ts';
 import { concerns } from '../../routes.ts';
@@ -40,7 +39,7 @@ export function describeDataRisk(app: Application, workload: Workload): Finding 
     return {
       ...base,
       level: 'note',
-      isRisk: !rankApplication(app).isBackgroundDemo(workload),
+      isRisk: true,
       field: storage.field,
       sentence: volume?.emptyDir
         ? texts.emptyDir({ name, directory, volume: volume.name })

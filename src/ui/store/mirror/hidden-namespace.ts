@@ -1,15 +1,16 @@
-// Keeps the demo shop out of an embed's pictures (`demo=hidden`). It still runs, because the
-// cluster's history would be another one without it.
+// Keeps a namespace out of an embed's pictures (`demo=hidden`). Its pods still run, because the
+// cluster's history would be another one without them.
 import type { Call } from '#scene/model/causes/call.ts';
 import type { SceneRecord } from '#scene/record/records.ts';
-import { demoNamespace } from '#scene/model/subject.ts';
 import { serviceOfTarget } from '#wire/address.ts';
 
-export class HiddenDemo {
+export class HiddenNamespace {
   /** A process only has the id of its pod. */
   private readonly podIds = new Set<string | null>();
   /** A call only has the name of its process, which ends in that of its pod. */
   private readonly podNames = new Set<string | undefined>();
+
+  constructor(readonly name: string) {}
 
   /** Call with all new records before asking about any of them. */
   notePods(records: readonly SceneRecord[]): void {
@@ -22,17 +23,14 @@ export class HiddenDemo {
   }
 
   hasCall({ service = '', from }: Pick<Call, 'service' | 'from'>): boolean {
-    return (
-      service.startsWith(`${demoNamespace}/`) || this.podNames.has(from.process.split('/').at(-1))
-    );
+    return service.startsWith(`${this.name}/`) || this.podNames.has(from.process.split('/').at(-1));
   }
 
   has(record: SceneRecord): boolean {
     if (record.table === 'process') return this.podIds.has(record.pod);
-    if (record.table === 'wait') return record.subject.startsWith(`${demoNamespace}/`);
-    if (record.table === 'traffic')
-      return serviceOfTarget(record.target).namespace === demoNamespace;
+    if (record.table === 'wait') return record.subject.startsWith(`${this.name}/`);
+    if (record.table === 'traffic') return serviceOfTarget(record.target).namespace === this.name;
 
-    return 'namespace' in record && record.namespace === demoNamespace;
+    return 'namespace' in record && record.namespace === this.name;
   }
 }

@@ -5,7 +5,7 @@ import { openCluster } from '../run/open-cluster.ts';
 import { shopRun } from '../run/opening.ts';
 
 /** The chapters and the steps of a lost worker, beside the first screen's example. */
-function tellLostWorker(hidesDemo: boolean): string {
+function tellLostWorker(hiddenNamespace?: string): string {
   const line = 'kubectl create deployment hello --image=nginx --replicas=3';
   const inputs = [
     ...shopRun().inputs,
@@ -15,7 +15,13 @@ function tellLostWorker(hidesDemo: boolean): string {
 
   const local = new LocalSession({ open: openCluster, realMs: () => 0 }, () => undefined);
   const run = { ...shopRun(), inputs };
-  local.connection.control({ control: 'start', run, untilMs: 460_000, playing: false, hidesDemo });
+  local.connection.control({
+    control: 'start',
+    run,
+    untilMs: 460_000,
+    playing: false,
+    hiddenNamespace,
+  });
   local.settle();
 
   const { root = 0, chapters = [] } = local.query({ query: 'input-outcomes' })?.at(-1) ?? {};
@@ -28,8 +34,8 @@ function tellLostWorker(hidesDemo: boolean): string {
     .join('\n');
 }
 
-test("a fault's story counts the demo's pods only if they are drawn", () => {
-  const [shown, hidden] = [tellLostWorker(false), tellLostWorker(true)];
+test("a fault's story counts a namespace's pods only if they are drawn", () => {
+  const [shown, hidden] = [tellLostWorker(), tellLostWorker('shop')];
 
   expect(shown).toContain('The controllers create 3 pods.');
   expect(shown).toMatch(/cart/);
