@@ -82,7 +82,7 @@ test('a dropped app answers through its Ingress, and survives a lost worker afte
     await expect(
       page.locator('[data-entry]').last().locator('[data-cost]:not([data-cost="0"])'),
     ).toBeVisible();
-    await expect(page.locator(`[data-stopped-at="Deployment/default/web@${node}"]`)).toBeVisible();
+    await expect(page.locator('[data-stopped-at]'), 'one workload needs no list').toHaveCount(0);
     await expect(row, 'web was never down').toHaveCount(0);
     await expectVisitors('answered');
   });

@@ -2,6 +2,7 @@
 import { closeUpsOf, findMechanism } from './tell/outcomes/mechanism.ts';
 import { changedWorkloads, commandOutcome, faultOutcome } from './tell/outcomes/outcome.ts';
 import { lostDataOutcomes, workloadOutcomes } from './tell/outcomes/workload-outcomes.ts';
+import { fragileDatabasesIn } from './tell/outcomes/lost-data.ts';
 import { commandBadge, faultBadge, repairBadge } from './tell/outcomes/badge.ts';
 
 export default () => ({
@@ -15,4 +16,5 @@ export default () => ({
   workloadOutcomes,
   changedWorkloads,
   lostDataOutcomes,
+  fragileDatabasesIn,
 });

@@ -59,6 +59,10 @@ export function countDrawnPods(records: Records, focus: Focus): Sentence | undef
 const countsPods = ({ topic, text }: Sentence): boolean =>
   'parts' in text ? text.parts.some(countsPods) : topic === 'pod-count';
 
+/** The page leaves a lost node's pod count to the map's labels, which a small figure may not have. */
+const isOnlyOfNodes = ({ text, topic }: Sentence): boolean =>
+  'parts' in text ? text.parts.every(isOnlyOfNodes) : topic === 'node';
+
 /** The page's outcome, with another count if its own includes pods that aren't drawn. */
 export function describeResult(
   { sentence, workloads = [] }: Outcome,
@@ -87,7 +91,7 @@ export function describeResult(
   const row = workloads.find(({ name }) => drawn.includes(name));
   return [
     recount(sentence) ?? count,
-    row && count,
+    (row ?? isOnlyOfNodes(sentence)) ? count : undefined,
     (row?.setting ?? row?.advice)?.sentence ?? row?.reason,
   ];
 }

@@ -44,7 +44,7 @@ export interface Sentence {
   readonly params: Readonly<Record<string, string | number>>;
   readonly text: Text;
   /** What it tells, for a figure, whose captions speak only of the pods that it draws. */
-  readonly topic?: 'pod-count' | 'deletion';
+  readonly topic?: 'pod-count' | 'deletion' | 'node';
 }
 
 type NameOf<Placeholder> = Placeholder extends `${infer Name},${string}` ? Name : Placeholder;

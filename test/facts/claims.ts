@@ -117,6 +117,7 @@ export const claims: Readonly<Record<string, Claim>> = {
 
   'health.service.all': answersAll,
   'health.failures.some': losesSome,
+  'health.failures.most': losesSome,
   'health.failures.none': answersNone,
 };
 

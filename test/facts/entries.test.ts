@@ -72,7 +72,7 @@ it('tells of the shop like any other app, also beside one of the user’s', () =
   after(10, 'kubectl apply -f - < hello.yaml');
 
   const lost = after(15, 'off w2-k8s');
-  expect(lost.health).toBe('Some web requests fail: w2 is powered off');
+  expect(lost.health).toBe('Most web requests fail: w2 is powered off');
   expect(lost.places.toSorted()).toEqual(['CoreDNS', 'catalog', 'web']);
   expect([lost.rows, lost.badges]).toEqual([[], ['', 'Not noticed yet']]);
   expect(lost.sentence).toContain('so Services keep sending requests');

@@ -68,7 +68,7 @@ it('lists what blocks a pod now first, and blames a lost worker for neither', ()
   );
   expect(rules.slice(0, 3)).toEqual(['node-lost', 'no-node-fits', 'missing-reference']);
   expect(problems[2]?.evidence).toBeUndefined();
-  expect(health).toBe('Some web requests fail: w2 is powered off');
+  expect(health).toBe('Most web requests fail: w2 is powered off');
   expect(outcomes[1]).not.toContain('docs');
 });
 

@@ -32,6 +32,12 @@ export const nodeOfPlace = (place: StopPlace): string | undefined =>
 export const keyOfPlace = (place: StopPlace): string =>
   [objectOfPlace(place) ?? place.kind, nodeOfPlace(place) ?? []].flat().join('@');
 
+/** Whether the places involve a policy, or several workloads. A Service counts as its namesake. */
+export function involveSeveral(stops: readonly Stopped[]): boolean {
+  const names = stops.flatMap(({ place }) => objectOfPlace(place)?.replace(/^\w+\//, '') ?? []);
+  return new Set(names).size > 1 || stops.some(({ place }) => place.kind === 'policy');
+}
+
 /** Each place once, the most frequent first. The total stays the same. */
 export function addUp(all: readonly Stopped[]): readonly Stopped[] {
   const totals = new Map<string, Stopped>();

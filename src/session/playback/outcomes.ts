@@ -3,6 +3,7 @@
 import type { EventId } from '#kernel/host.ts';
 import { sameData } from '#scene/record/diff.ts';
 import type { LoggedFault } from '#scene/record/fault-log.ts';
+import { shortList } from '#scene/record/names.ts';
 import type { SceneDiff } from '#scene/record/records.ts';
 import type { Mechanism, MechanismCloseUps } from '#scene/tell/outcomes/mechanism.ts';
 import outcomeCode from '#scene/outcome.deferred.ts';
@@ -21,6 +22,9 @@ const tickMs = { usual: 1000, election: 100 };
 const electionMs = 10_000;
 /** An outcome reads every object, so a large cluster gets one less often. In real milliseconds. */
 const pauseMsPerRecord = 0.25;
+
+/** Only this many of the latest entries can turn out to have lost data. */
+const maxRechecked = 20;
 
 /** The clocks tick together with the map's countdown, which counts whole seconds from its own end. */
 const phaseMsOf = (model: MechanismCloseUps['first'] | undefined): number =>
@@ -49,6 +53,9 @@ export class Outcomes {
   private last = { key: '', realMs: -Infinity };
   private before: Snapshot | undefined;
   private readonly mechanisms = new Map<string, Mechanism>();
+  /** The databases that each entry has emptied, and since when that is known. */
+  private readonly losses = new Map<EventId, { names: string; atMs: number }>();
+  private databases = '';
 
   constructor(private readonly scene: Scene) {}
 
@@ -84,6 +91,7 @@ export class Outcomes {
         open &&
         this.hasChanged(open, now) &&
         open !== begun.findLast((each) => this.hasChanged(each, now)),
+      lostData: open && this.lostDataOf(begun, now),
       results: this.badgesOf(begun, now),
       closeUp: fault && this.closeUpOf(fault, now),
     };
@@ -116,7 +124,32 @@ export class Outcomes {
 
     const sources = { faults, mechanism, before: this.before, now };
     const workloads = workloadOutcomes(sources, scene);
-    return { workloads, sentence: faultOutcome(sources, workloads.length > 0) };
+    return { workloads, sentence: faultOutcome(sources) };
+  }
+
+  /** Describing every entry is slow, so this looks again only when such a database has changed. */
+  private lostDataOf(entries: readonly Entry[], now: Snapshot): Outcome['lostData'] {
+    const databases = outcomeCode().fragileDatabasesIn(now.application());
+    const isKnown = ({ root }: Entry) => (this.losses.get(root)?.atMs ?? Infinity) <= now.atMs;
+
+    for (const entry of databases === this.databases ? [] : entries.slice(-maxRechecked)) {
+      // A repair tells the same rows as its fault, but has lost nothing.
+      if (
+        isKnown(entry) ||
+        this.faultsOf(entry.root, 'repair').some(({ input, repair }) => input !== repair)
+      )
+        continue;
+
+      const rows = this.hasChanged(entry, now) ? this.describe(entry, now)?.workloads : undefined;
+      const names = rows?.flatMap(({ kind, name }) => (kind === 'emptied' ? name : [])) ?? [];
+      if (names.length > 0)
+        this.losses.set(entry.root, { names: shortList(names), atMs: now.atMs });
+    }
+
+    this.databases = databases;
+    return Object.fromEntries(
+      entries.filter(isKnown).map(({ root }) => [root, this.losses.get(root)?.names ?? '']),
+    );
   }
 
   /** By the entries' roots. `entries` are oldest first. */

@@ -24,7 +24,11 @@ export type ControllerManagerEvent =
    * The node lifecycle controller has started. A node that doesn't report for `graceMs` becomes
    * NotReady.
    */
-  | { readonly type: 'controller.node-monitor'; readonly graceMs: number }
+  | {
+      readonly type: 'controller.node-monitor';
+      readonly graceMs: number;
+      readonly periodMs: number;
+    }
   /** The node lifecycle controller saw a node stop or resume reporting. */
   | { readonly type: 'controller.node-silent' | 'controller.node-back'; readonly node: string }
   /** A zone changed state: `Normal`, `PartialDisruption`, `FullDisruption`. */

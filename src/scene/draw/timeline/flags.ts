@@ -133,7 +133,7 @@ function labelFaults(sources: CostSources, id: EventId): readonly Sentence[] {
   if (fault !== undefined) {
     const names = namesOf(begun);
     if (fault.kind !== 'power')
-      return [joinSentences([verbatim(names), describeFault(fault)], ': '), verbatim(names)];
+      return [joinSentences([verbatim(names), describeFault(fault)], ': '), describeFault(fault)];
     if (fault.isReboot) return [texts.reboot({ names })];
     return [texts.powerOff({ names }), texts.off({ names })];
   }

@@ -39,8 +39,8 @@ const texts = defineTexts('timeline.machines', {
   noQuorum: 'no quorum',
   election: 'election',
   serving: '{{count}} serving',
-  noneServing: 'none serving',
-  noneActive: 'none active',
+  noneServing: 'no API server',
+  noneActive: 'no active instance',
   none: 'none',
 });
 

@@ -191,7 +191,7 @@ function explainFailures(
   const isFault = (problem?.outages?.length ?? 0) > 0;
   if (!isFault && !keepsFailing(app, target)) return undefined;
 
-  const failures = describeFailures(visited);
+  const failures = describeFailures(app, visited);
   const guess = stop && describeGuess(app, stop);
   const because = (reason: Sentence) =>
     joinSentences([failures, guess ? joinSentences([reason, guess], ', ') : reason], ': ');

@@ -126,7 +126,7 @@ function describeTraffic(app: Application): { answered: Answered; sentence?: Sen
   if (answered === 'unmeasured') return { answered };
 
   const failing = visited.find((each) => each.answered !== 'all');
-  if (failing !== undefined) return { answered, sentence: describeFailures(failing) };
+  if (failing !== undefined) return { answered, sentence: describeFailures(app, failing) };
   if (!visited.every(({ target }) => isStillResponding(app, target))) return { answered };
 
   for (const { target, service } of visited) {
@@ -140,10 +140,13 @@ function describeTraffic(app: Application): { answered: Answered; sentence?: Sen
   return { answered, sentence: responds(nameSome([...services])) };
 }
 
-/** Nobody wonders about etcd if only workers are broken. */
-function isOnlyOfWorkers({ infrastructure }: Application, { object }: Problem): boolean {
+/** Nobody wonders about etcd because of a worker. Another problem's fault isn't this one's. */
+function isOnlyOfWorkers(
+  { infrastructure }: Application,
+  { object, outages = [] }: Problem,
+): boolean {
   const { kind, name } = parseRef(object);
-  const broken = infrastructure.outages.flatMap(({ machines }) => machines);
+  const broken = outages.flatMap(({ machines }) => machines);
   if (kind === 'Node') broken.push(name);
 
   const affected = infrastructure.machines.filter((each) => broken.includes(each.name));

@@ -8,9 +8,9 @@ import type { TrafficRecord, PodRecord } from '../../record/records.ts';
 import { sumOf } from '../../record/request-counts.ts';
 import { factsOf } from '../../model/facts/facts.ts';
 
-/** The keys are values of `Answered`. */
 const failureTexts = defineTexts('health.failures', {
   some: 'Some {{name}} requests fail',
+  most: 'Most {{name}} requests fail',
   none: 'All {{name}} requests fail',
 });
 
@@ -118,10 +118,27 @@ export function visitedApps(app: Application): readonly VisitedApp[] {
   });
 }
 
+/** It needs a few seconds of an outage, and takes up to ten, so that the word doesn't keep changing. */
+function doMostFail(app: Application, target: string): boolean {
+  const outages = recentResults(app, lastingMs)
+    .filter((each) => each.target === target)
+    .map(({ seconds }) => seconds.slice(seconds.findIndex(({ failed }) => failed > 0)));
+
+  return outages.every(
+    (seconds) =>
+      seconds.length >= answerWindowSeconds && sumOf(seconds, ({ ok, failed }) => failed - ok) > 0,
+  );
+}
+
 /** "All web requests fail", without a period. */
-export function describeFailures({ target, service, answered }: VisitedApp): Sentence {
-  const share = answered === 'none' ? 'none' : 'some';
-  return failureTexts[share]({ name: service?.name ?? target });
+export function describeFailures(
+  app: Application,
+  { target, service, answered }: VisitedApp,
+): Sentence {
+  const params = { name: service?.name ?? target };
+  if (answered === 'none') return failureTexts.none(params);
+
+  return (doMostFail(app, target) ? failureTexts.most : failureTexts.some)(params);
 }
 
 /**

@@ -287,13 +287,15 @@ describe('workloads', () => {
     expect(app.workloads.map((each) => isUnserved(app, each))).toEqual([expected]);
   });
 
-  it('are left out of an outcome only if they were down before, and still are', () => {
+  it("count in a fault's outcome only if they served on its machine before", () => {
     const up = withWeb().application();
     const down = withWeb({ app: crashing() }).application();
+    const hosts = up.catalog.list('Pod').map(({ object }) => object.spec.nodeName ?? '');
 
-    expect(describeApp(down, down)).toBeUndefined();
-    expect(describeApp(down, up)?.params).toMatchObject({ ready: 0 });
-    expect(describeApp(up, down)?.params).toMatchObject({ ready: 1 });
+    expect(describeApp(down, down, hosts)).toBeUndefined();
+    expect(describeApp(down, up, ['elsewhere'])).toBeUndefined();
+    expect(describeApp(down, up, hosts)?.params).toMatchObject({ ready: 0 });
+    expect(describeApp(up, down, ['elsewhere'])?.params).toMatchObject({ ready: 1 });
   });
 });
 

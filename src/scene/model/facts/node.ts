@@ -11,8 +11,8 @@ const texts = defineTexts('node', {
   unwatched: 'No controller manager is active, so the cluster still lists {{names, and}} as Ready.',
   lost: { one: '{{names}} is marked NotReady.', other: '{{names, and}} are marked NotReady.' },
   tolerating: {
-    one: '{{names}} is NotReady. Its pods are evicted when their toleration runs out.',
-    other: '{{names, and}} are NotReady. Their pods are evicted when their toleration runs out.',
+    one: '{{names}} is NotReady, so its pods are evicted when their toleration runs out.',
+    other: '{{names, and}} are NotReady, so their pods are evicted when their toleration runs out.',
   },
   evicted: 'Kubernetes has given up on {{names, and}}, and evicted pods there.',
   replaced: 'Kubernetes has given up on {{names, and}}, and replaced those pods on other nodes.',
@@ -26,8 +26,8 @@ const texts = defineTexts('node', {
     other: '{{names, and}} are back, and keep their pods.',
   },
   back: {
-    one: "{{names}} is back. Running pods aren't moved to it.",
-    other: "{{names, and}} are back. Running pods aren't moved to them.",
+    one: "{{names}} is back, but running pods aren't moved to it.",
+    other: "{{names, and}} are back, but running pods aren't moved to them.",
   },
 });
 
@@ -97,6 +97,6 @@ export function describeNodes(
 
   return [...groups].map(([name, names]) => ({
     name,
-    sentence: texts[name]({ names: shortList(names), count: names.length }),
+    sentence: { ...texts[name]({ names: shortList(names), count: names.length }), topic: 'node' },
   }));
 }

@@ -125,17 +125,29 @@ function countPods(workloads: readonly WorkloadFacts[]): Sentence {
 }
 
 /**
- * How the user's app is doing after a fault. What was down `before` is left out, because it would
- * read as that fault's doing. Undefined if nothing is left.
+ * How the user's workloads are doing after a fault on these `machines`. It names only the losses of
+ * those that ran there and still served `before`, because any other would read as the fault's doing.
+ * Without such a loss, it's undefined unless it `mayReassure` and all of them are whole.
  */
-export function describeApp(app: Application, before: Application): Sentence | undefined {
-  const wasDown = before.workloads.filter((each) => isUnserved(before, each)).map(({ ref }) => ref);
+export function describeApp(
+  app: Application,
+  before: Application,
+  machines: readonly string[],
+  mayReassure = true,
+): Sentence | undefined {
   const lasting = usersWorkloads(app).filter(isLasting);
-  const all = lasting
-    .filter((each) => !wasDown.includes(each.ref) || !isUnserved(app, each))
-    .map((each) => workloadFacts(app, each));
+  const exposed = before.workloads
+    .filter(({ pods }) => pods.some(({ object }) => machines.includes(object.spec.nodeName ?? '')))
+    .filter((each) => !isUnserved(before, each))
+    .map(({ ref }) => ref);
+  const factsAbout = (some: readonly Workload[]) => some.map((each) => workloadFacts(app, each));
 
-  return all.length > 0 ? describeWorkloads(all) : undefined;
+  const hit = factsAbout(lasting.filter(({ ref }) => exposed.includes(ref))).filter(isShort);
+  if (hit.length > 0) return describeWorkloads(hit);
+
+  const all = factsAbout(lasting);
+  const isWhole = all.length > 0 && all.every((each) => !isShort(each) && !each.hasUnready);
+  return isWhole && mayReassure ? describeWorkloads(all) : undefined;
 }
 
 /** Names those of the workloads that have no serving pod, without a final period. */

@@ -2,7 +2,7 @@
 import { joinSentences } from '#text/formats.ts';
 import { defineText } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { isPodRunning } from '../../model/facts/verdicts.ts';
+import { isPodRunning, podVerdict } from '../../model/facts/verdicts.ts';
 import { findDatabaseStorage, losesData } from '../../model/apps/database-storage.ts';
 import { describeDataRisk } from '../../judge/diagnosis/rules/storage/data-not-persisted.ts';
 import type { Advice } from '../../judge/settings/advice.ts';
@@ -23,6 +23,14 @@ export function mayLoseData(app: Application, workload: Workload): boolean {
   const storage = findDatabaseStorage(app, workload);
   return storage !== undefined && (losesData(storage) || keepsDataOnNode(app, workload));
 }
+
+/** A value that changes whenever data may have been lost. It's '' if no database can lose any. */
+export const fragileDatabasesIn = (app: Application): string =>
+  app.workloads
+    .filter((each) => mayLoseData(app, each))
+    .flatMap(({ pods }) => pods.map((pod) => recordOf(app, pod)))
+    .map((pod) => `${pod.uid} ${pod.restarts} ${podVerdict(pod)}`)
+    .join();
 
 /** Whether, between two moments, a new container has replaced one that ran and took its data along. */
 export function hasLostData(then: Application, later: Application, ref: string): boolean {

@@ -97,14 +97,20 @@ export interface FaultSources {
   readonly now: Snapshot;
 }
 
-/** With `hasRows`, the workloads' own rows say how the app is doing. */
-export function faultOutcome(
-  { faults, mechanism, before, now }: FaultSources,
-  hasRows: boolean,
-): Sentence | undefined {
+/** Undefined where it would be good news above an app whose requests fail. */
+function describeAppAfter({ faults, before, now }: FaultSources): Sentence | undefined {
+  const app = now.application();
+  const isFailing = visitedApps(app).some(({ answered }) => answered !== 'all');
+  const machines = faults.map(({ machine }) => machine);
+  return describeApp(app, before.application(), machines, !isFailing);
+}
+
+/** A lost node's entry has rows for the workloads that are down, so its sentence is only about the node. */
+export function faultOutcome(sources: FaultSources): Sentence | undefined {
+  const { faults, mechanism, before, now } = sources;
   const { hitsEtcd, lease, workers } = mechanism;
   const [facts, earlier] = [factsOf(now), factsOf(before)];
-  const ofApp = hasRows ? undefined : describeApp(now.application(), before.application());
+  const ofApp = workers.length > 0 ? undefined : describeAppAfter(sources);
 
   if (hitsEtcd || lease !== undefined) {
     // After the repair, it's no news that others have taken over.

@@ -1,6 +1,7 @@
 // What an entry cost the visitors. It stays visible when the entry is closed, so that two attempts compare.
 import { Fragment } from 'react';
 import { defineText } from '#text/text.ts';
+import { involveSeveral } from '#scene/record/stop-places.ts';
 import type { Entry } from '#session/protocol.ts';
 import { useSay } from '../../i18n/say.ts';
 import { usePage, useActivity } from '../../store/hooks/use-page.ts';
@@ -16,13 +17,15 @@ interface Props {
   readonly hasPlaces?: boolean;
 }
 
-export function Costs({ entry: { root, costs = [] }, hasPlaces = false }: Props) {
+export function Costs({ entry: { root, isFault, costs = [] }, hasPlaces = false }: Props) {
   const page = usePage();
   const say = useSay();
   const isShared = useActivity(({ entries }) => sharesCost({ root, costs }, entries));
 
   return costs.map((cost) => {
-    const { service, failed, isMeanwhile } = cost;
+    const { service, failed, isMeanwhile, stops } = cost;
+    // A fault's entry already says what is broken, so one place would only repeat that.
+    const arePlacesNews = stops !== undefined && (!isFault || isMeanwhile || involveSeveral(stops));
 
     return (
       <Fragment key={`${service} ${isMeanwhile}`}>
@@ -36,7 +39,7 @@ export function Costs({ entry: { root, costs = [] }, hasPlaces = false }: Props)
           <span>{say(describeCost(cost, isShared, say))}</span>
           <span>{say(timeline())}</span>
         </button>
-        {hasPlaces && cost.stops && <StoppedAt stops={cost.stops} />}
+        {hasPlaces && arePlacesNews && <StoppedAt stops={stops} />}
       </Fragment>
     );
   });

@@ -12,6 +12,7 @@ import { useActivity, usePage, useRun, useStory } from '../../store/hooks/use-pa
 import { useIsReplay } from '../player/use-is-replay.ts';
 import { Costs } from './Costs.tsx';
 import { Log, Steps } from './Lines.tsx';
+import { LostData } from './LostData.tsx';
 import { texts } from './texts.ts';
 import { useFollowOpenEntry } from './use-follow-open-entry.ts';
 import css from './activity.module.css';
@@ -146,6 +147,7 @@ const EntryRow = memo(function EntryRow({
           </Button>
         )}
         {!isOpen && <Costs entry={entry} />}
+        {!isOpen && <LostData entry={entry} />}
         {isOpen && !isTold && <Outcome {...{ entry, isAheadOfMap, awaitsPlay }} />}
       </div>
       {isTold && <Steps entry={entry} />}

@@ -23,6 +23,7 @@ import {
   badgeWord,
   dataWords,
   fenceWords,
+  hasLostPods,
   healthWords,
   holdsData,
   setWords,
@@ -60,6 +61,7 @@ export function CardView({ detail, ...props }: CompactProps & { readonly detail:
       data-light={light === 'dim' && holdsLight ? 'holds' : light}
       data-detail={detail}
       data-tone={toneOf(card)}
+      data-has-lost-pods={hasLostPods(card) || undefined}
       style={colored(color)}
     >
       {card.fence !== undefined && <FenceView fence={card.fence} width={width} />}
@@ -239,6 +241,10 @@ function Compact({ card, width, callers }: CompactProps) {
   const isPlain = card.health === 'ready' && card.planned === undefined && shown === pods;
   const notes =
     callers === undefined ? dataWords(say, card) : [say(appsLabels.hub({ count: callers }))];
+  const options = isPlain ? notes : healthWords(say, card);
+  const words = fitting(options, wordRoom, (text) => measure(text, isPlain ? 'small' : 'tag'));
+  // How many pods are left matters more than the workload's kind.
+  const hidesKind = words === '' && card.ready < card.wanted && card.planned === undefined;
 
   return (
     <>
@@ -251,12 +257,8 @@ function Compact({ card, width, callers }: CompactProps) {
           <PodView key={pod.id} pod={pod} card={card} set={set} />
         ))}
         <Runs card={card} />
-        <small data-tone={toneOf(card)}>
-          {fitting(isPlain ? notes : healthWords(say, card), wordRoom, (text) =>
-            measure(text, isPlain ? 'small' : 'tag'),
-          )}
-        </small>
-        <small className={css.kind}>{card.kind}</small>
+        <small data-tone={toneOf(card)}>{hidesKind ? options.at(-1) : words}</small>
+        {!hidesKind && <small className={css.kind}>{card.kind}</small>}
       </div>
     </>
   );

@@ -22,6 +22,10 @@ export function toneOf({ health, planned }: Pick<Card, 'health' | 'planned'>): T
   return health === 'stopped' || health === 'suspended' ? 'quiet' : 'good';
 }
 
+/** Whether it's short of pods because some are without power or frozen. A rollout or a start isn't that. */
+export const hasLostPods = ({ ready, wanted, sets }: Card): boolean =>
+  ready < wanted && sets.some(({ pods }) => pods.some(({ verdict }) => verdict === 'down'));
+
 export function healthWords(
   say: Say,
   { health, ready, wanted, planned, nextInMinutes, sets }: Card,

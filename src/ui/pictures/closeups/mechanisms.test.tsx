@@ -600,7 +600,7 @@ describe('clocks', () => {
     lostMs: 60_000,
     nowMs: 450_000,
     toMs: 500_000,
-    grace: { durationMs: 50_000, startedMs: 60_000, endedMs: 110_000 },
+    grace: { durationMs: 50_000, periodMs: 5000, startedMs: 60_000, endedMs: 110_000 },
     toleration: { durationMs: 300_000, startedMs: 115_000, endedMs: 420_000 },
     heartbeats: [50_000, 60_000],
     readiness: [
@@ -648,7 +648,7 @@ describe('clocks', () => {
       Service front
       [tone=plain left=0% width=22%] 3 pods 3 pods [tone=plain left=22% width=65%] 1 pod 1 pod [tone=plain left=87% width=3%] [behind] 2 pods 2 pods
       web-a and 4 more
-      [tone=pod left=0% width=12%] running running [tone=off left=12% width=72%] down, but still listed down, but still listed
+      [tone=pod left=0% width=12%] running running [tone=off left=12% width=10%] down down, but still listed [tone=off left=22% width=62%] down, waiting for eviction down, waiting for eviction
       web-z a new pod
       [tone=pod left=84% width=16%] on w2 on w2
       Visitors 11 requests lost
@@ -666,7 +666,7 @@ describe('clocks', () => {
       }),
     ).toMatchInlineSnapshot(`
       "[active] [active] 0:35
-      50 seconds until a check marks w1 NotReady node-monitor-grace-period
+      50 to 60 seconds until w1 goes NotReady: 50 s of silence, checked every 5 s node-monitor-grace-period
       5:00
       300 seconds until a lost node's pods are evicted tolerationSeconds
       Heartbeats
@@ -690,7 +690,7 @@ describe('clocks', () => {
       }),
     ).toMatchInlineSnapshot(`
       "[active] [active] 0:50
-      50 seconds until a check marks w1 NotReady node-monitor-grace-period
+      50 to 60 seconds until w1 goes NotReady: 50 s of silence, checked every 5 s node-monitor-grace-period
       Heartbeats
       [tone=good left=42%] [tone=good left=50%]
       Node w1

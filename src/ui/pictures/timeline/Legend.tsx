@@ -38,15 +38,15 @@ export function Legend({ groups }: { readonly groups: readonly Group[] }) {
   const entries = tones.flatMap((tone) => {
     const unnamed = groups.flatMap((group) => findUnnamed(group, tone, axis, say));
     const states = [...new Map(unnamed.map((each) => [stateOf(each), each])).values()];
-    const names = states.map(({ labels }) => say(labels.at(states.length > 1 ? -1 : 0) ?? nothing));
-    return names.length > 0 ? { tone, label: [...new Set(names)].join(' / ') } : [];
+    // A short label, such as "Ready" or "none", makes sense only in its own lane.
+    return states.map(({ labels: [full = nothing] }) => ({ tone, label: say(full) }));
   });
 
   return (
     <p className={css.legend} aria-hidden="true">
       {entries.length > 0 && <span>{say(texts.legend())}</span>}
       {entries.map(({ tone, label }) => (
-        <span key={tone}>
+        <span key={`${tone} ${label}`}>
           <i>
             <Span fromMs={axis.fromMs} toMs={axis.toMs} tone={tone} labels={[]} />
           </i>

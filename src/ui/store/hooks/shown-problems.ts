@@ -4,7 +4,8 @@ import { controlsAt } from '#lesson/controls.ts';
 import type { Problem } from '#scene/judge/diagnosis/problem.ts';
 import type { ClusterHealth } from '#scene/judge/diagnosis/health.ts';
 import { isWithoutPicture, type LessonState } from '../lesson/lesson-store.ts';
-import { useLesson, useApps } from './use-page.ts';
+import { lacksPods, withoutAllClear } from '../mirror/current-health.ts';
+import { useLesson, useApps, useScene } from './use-page.ts';
 
 const none: readonly Problem[] = [];
 
@@ -32,5 +33,8 @@ export function useShownHealth(): ClusterHealth | undefined {
       (state.phase !== 'list' && !controlsAt(state.lesson, state.stepIndex).has('health')),
   );
 
-  return useApps(({ health }) => (isHidden ? undefined : health));
+  const health = useApps((state) => (isHidden ? undefined : state.health));
+  const isOutdated = useScene((scene) => health?.state === 'well' && lacksPods(scene));
+
+  return health && isOutdated ? withoutAllClear(health) : health;
 }

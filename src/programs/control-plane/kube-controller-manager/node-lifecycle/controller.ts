@@ -35,7 +35,11 @@ export function startNodeLifecycleController(context: ControllerContext): void {
       largeZone: flags.number('large-cluster-size-threshold', 50),
     },
   };
-  context.host.trace.emit<ControllerManagerEvent>({ type: 'controller.node-monitor', graceMs });
+  context.host.trace.emit<ControllerManagerEvent>({
+    type: 'controller.node-monitor',
+    graceMs,
+    periodMs,
+  });
 
   const client = context.client('node-controller');
   const recorder = context.recorder('node-controller', client);

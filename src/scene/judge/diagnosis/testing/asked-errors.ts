@@ -575,7 +575,7 @@ export const clusterErrors: readonly ClusterError[] = [
     rule: 'etcd-without-majority',
     others: ['node-lost'],
     state: 'down',
-    line: /^Some web requests fail: w3 is powered off\. Changes are blocked too$/,
+    line: /^(Some|Most) web requests fail: w3 is powered off\. Changes are blocked too$/,
   },
   {
     name: 'one master of three',

@@ -37,6 +37,8 @@ export interface Timer {
   readonly startedMs: number | undefined;
   /** When its owner says that it will act. A periodic check makes that later than its duration. */
   readonly dueMs?: number | undefined;
+  /** How often that check runs. */
+  readonly periodMs?: number | undefined;
   /** When the cluster acted on it. */
   readonly endedMs: number | undefined;
 }
@@ -278,8 +280,10 @@ export function clocksModel(
   const facts = factsOf(snapshot);
   const toleration =
     shown && tolerationClock(snapshot, shown.pod, { isAway, taintedMs, givenUpMs });
-  const { graceMs } = monitor.data;
-  const lastMs = (taintedMs ?? originMs + graceMs) + (toleration?.durationMs ?? 0);
+  const { graceMs, periodMs } = monitor.data;
+  // The axis ends after the running timer. With room for both, the first minute would be a sliver.
+  const lastMs =
+    taintedMs === undefined ? originMs + graceMs : taintedMs + (toleration?.durationMs ?? 0);
   const isCounting = wasReady && isAway && canMarkNodes(facts);
   const wait = facts.timer('node-heartbeat', node);
 
@@ -297,6 +301,7 @@ export function clocksModel(
     // If nothing can mark the node NotReady, there is nothing to count down to.
     grace: {
       durationMs: graceMs,
+      periodMs,
       startedMs: isCounting || notReadyMs !== undefined ? lastBeatMs : undefined,
       dueMs: isCounting ? wait?.untilMs : undefined,
       endedMs: notReadyMs,

@@ -12,7 +12,8 @@ import parts from '../parts.module.css';
 
 const texts = defineTexts('clocks', {
   seconds: '{{seconds, second|seconds}}',
-  isGone: 'until a check marks {{node}} NotReady',
+  range: '{{least}} to {{most}} seconds',
+  isChecked: 'until {{node}} goes NotReady: {{grace}} s of silence, checked every {{period}} s',
   isMarked: 'of silence, so {{node}} went NotReady',
   isIdle: 'of silence make a node NotReady',
   areEvicted: 'passed, so pods were evicted',
@@ -28,6 +29,7 @@ const texts = defineTexts('clocks', {
   pods: { one: '1 pod', other: '{{count}} pods' },
   runs: 'running',
   deadListed: 'down, but still listed',
+  deadWaiting: 'down, waiting for eviction',
   dead: 'down',
   unheard: 'status unknown',
   newPod: 'a new pod',
@@ -45,13 +47,20 @@ interface DialProps {
 
 function Dial({ timer, nowMs, question, setting, isFocus }: DialProps) {
   const say = useSay();
-  const { durationMs, startedMs, endedMs } = timer;
+  const { durationMs, periodMs = 0, startedMs, endedMs } = timer;
   const hasEnded = endedMs !== undefined;
   const dueMs = timer.dueMs ?? (startedMs ?? nowMs) + durationMs;
   // Times are fractions, and a rounding error would add a second.
   const leftMs = hasEnded ? 0 : Math.max(0, Math.round(dueMs - nowMs));
   const isActive = startedMs !== undefined && !hasEnded;
   const left = Math.ceil(leftMs / 1000);
+  // One check notices the last heartbeat, and another the end of the silence. Each may come a period late.
+  const longestMs = durationMs + (isActive ? 2 * periodMs : 0);
+  const title =
+    longestMs > durationMs
+      ? texts.range({ least: durationMs / 1000, most: longestMs / 1000 })
+      : texts.seconds({ seconds: durationMs / 1000 });
+
   return (
     <div className={css.dial} data-active={isActive} data-focus={isFocus}>
       <Ring left={Math.min(1, leftMs / (durationMs || 1))} isActive={isActive}>
@@ -60,7 +69,7 @@ function Dial({ timer, nowMs, question, setting, isFocus }: DialProps) {
         </span>
       </Ring>
       <p>
-        <span className={parts.title}>{say(texts.seconds({ seconds: durationMs / 1000 }))}</span>
+        <span className={parts.title}>{say(title)}</span>
         <span>{question}</span>
         <code className={parts.faint}>{setting}</code>
       </p>
@@ -76,7 +85,29 @@ function periodOf({ startedMs, endedMs, dueMs, durationMs }: Timer) {
 
 function describeGrace({ grace, node }: ClocksModel): Sentence {
   if (grace.endedMs !== undefined) return texts.isMarked({ node });
-  return grace.startedMs === undefined ? texts.isIdle() : texts.isGone({ node });
+  if (grace.startedMs === undefined) return texts.isIdle();
+
+  const { durationMs, periodMs = 0 } = grace;
+  return texts.isChecked({ node, grace: durationMs / 1000, period: periodMs / 1000 });
+}
+
+/** What is true of the lost pod, and when. Services list it only until its node is NotReady. */
+function fatesOf({ lostMs, backMs, nowMs, isOff, readiness, toleration }: ClocksModel) {
+  if (lostMs === undefined) return [];
+
+  const endMs = toleration?.endedMs ?? backMs ?? nowMs;
+  if (!isOff) return [{ fromMs: lostMs, toMs: endMs, labels: [texts.unheard()] }];
+
+  const notReady = readiness.find(
+    ({ value }, at) => !value && (readiness[at + 1]?.fromMs ?? Infinity) > lostMs,
+  );
+  const droppedMs = Math.min(endMs, Math.max(lostMs, notReady?.fromMs ?? endMs));
+  const waiting = toleration?.startedMs === undefined ? [] : [texts.deadWaiting()];
+
+  return [
+    { fromMs: lostMs, toMs: droppedMs, labels: [texts.deadListed(), texts.dead()] },
+    { fromMs: droppedMs, toMs: endMs, labels: [...waiting, texts.dead()] },
+  ].filter(({ fromMs, toMs }) => toMs > fromMs);
 }
 
 function useMarkers({ lostMs, backMs, nowMs, isOff, toleration }: ClocksModel): Marker[] {
@@ -122,7 +153,6 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
   const wait = toleration && periodOf(toleration);
   const lastBeatMs = model.heartbeats.at(-1) ?? fromMs;
   const failed = visitors.reduce((sum, bucket) => sum + bucket.failed, 0);
-  const fate = isOff ? [texts.deadListed(), texts.dead()] : [texts.unheard()];
   return (
     <div className={css.timers} style={usePodColor(model.tile)}>
       <div className={css.dials}>
@@ -205,15 +235,15 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
                 labels={[say(texts.runs())]}
               />
             )}
-            {lostMs !== undefined && (
+            {fatesOf(model).map(({ labels, ...period }, at, all) => (
               <Span
-                fromMs={lostMs}
-                toMs={toleration?.endedMs ?? backMs ?? nowMs}
+                key={period.fromMs}
+                {...period}
                 tone={isOff ? 'off' : 'plain'}
-                labels={fate.map(say)}
-                isLast={backMs === undefined}
+                labels={labels.map(say)}
+                isLast={backMs === undefined && at === all.length - 1}
               />
-            )}
+            ))}
           </Row>
         )}
         {replacement && (
