@@ -5,6 +5,7 @@ import { runLine } from '../store/commands/actions.ts';
 import { usePage } from '../store/hooks/use-page.ts';
 import { uiLabels } from '../labels/ui.ts';
 import { focusTerminal } from '../store/commands/show-panel.ts';
+import { Words } from '../design/Words.tsx';
 import css from './panels.module.css';
 
 export function LineToRun({ machine, line }: { readonly machine: string; readonly line: string }) {
@@ -19,7 +20,7 @@ export function LineToRun({ machine, line }: { readonly machine: string; readonl
   return (
     <div className={css.line}>
       <code className={css.code}>
-        {machine}$ {line}
+        {machine}$ <Words text={line} />
       </code>
       <Button onClick={run}>{say(uiLabels['terminal.run']())}</Button>
     </div>

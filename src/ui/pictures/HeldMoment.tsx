@@ -8,6 +8,7 @@ import { useSay } from '../i18n/say.ts';
 import { tell } from '../store/commands/story-navigation.ts';
 import { usePage } from '../store/hooks/use-page.ts';
 import { fitCloseUp } from './fit-close-up.ts';
+import { Words } from '../design/Words.tsx';
 import css from './held-moment.module.css';
 import { PageCloseUp } from './PageCloseUp.tsx';
 
@@ -37,7 +38,9 @@ export default function HeldMoment({ moment, onClose }: Props) {
         <p>
           <small>
             {!isLive && <Pause size={11} fill="currentColor" aria-hidden="true" />} {label}{' '}
-            <code>{line}</code>
+            <code>
+              <Words text={line} />
+            </code>
           </small>
           <Marked text={say(sentence).replaceAll('**', '')} />
         </p>

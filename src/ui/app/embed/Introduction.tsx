@@ -8,6 +8,7 @@ import { shortMachine } from '#scene/record/names.ts';
 import { Power, SquareTerminal } from 'lucide-react';
 import { useSay } from '../../i18n/say.ts';
 import { useRun } from '../../store/hooks/use-page.ts';
+import { Words } from '../../design/Words.tsx';
 import css from './embed.module.css';
 
 const texts = defineTexts('introduction', {
@@ -50,7 +51,9 @@ export function Introduction({ run }: { readonly run: Run }) {
               <li key={at}>
                 {step.do === 'run' ? <SquareTerminal aria-hidden /> : <Power aria-hidden />}
                 {step.do === 'run' ? (
-                  <code translate="no">{step.line}</code>
+                  <code translate="no">
+                    <Words text={step.line} />
+                  </code>
                 ) : (
                   <span>
                     {say(texts[step.on ? 'on' : 'off']({ machine: shortMachine(step.machine) }))}

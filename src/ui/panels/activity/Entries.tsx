@@ -15,6 +15,7 @@ import { Log, Steps } from './Lines.tsx';
 import { LostData } from './LostData.tsx';
 import { texts } from './texts.ts';
 import { useFollowOpenEntry } from './use-follow-open-entry.ts';
+import { Words } from '../../design/Words.tsx';
 import css from './activity.module.css';
 import type { Sentence } from '#text/text.ts';
 import { shortMachine } from '#scene/record/names.ts';
@@ -188,19 +189,9 @@ function Title({ entry: { file, line, actions } }: { readonly entry: Entry }) {
   if (line === '') return <b>{mergeActions(actions).map(say).join(' ').replace(/\.$/, '')}</b>;
 
   const start = line.slice(0, maxLineLength).split('\n')[0];
-  const words = (start === line ? line : `${start}…`).split(/( +)/);
-
   return (
     <code>
-      {words.map((word, at) =>
-        word.startsWith('-') ? (
-          <span key={at} className={css.flag}>
-            {word}
-          </span>
-        ) : (
-          word
-        ),
-      )}
+      <Words text={start === line ? line : `${start}…`} />
     </code>
   );
 }

@@ -19,6 +19,7 @@ import { StoryControls } from './StoryControls.tsx';
 import { useFadeChanges } from './use-fade-changes.ts';
 import { useFit } from './use-fit.ts';
 import { QuotedSettings } from '../../pictures/problems/QuotedSettings.tsx';
+import { Words } from '../../design/Words.tsx';
 import css from './story-panel.module.css';
 import { defineTexts } from '#text/text.ts';
 import { useIsWide } from '../../design/wide.ts';
@@ -183,7 +184,11 @@ function Head({ story }: { readonly story: Story }) {
   return (
     <header className={css.head}>
       <h2>{words(story.title)}</h2>
-      {story.line !== '' && <code>{story.line}</code>}
+      {story.line !== '' && (
+        <code>
+          <Words text={story.line} />
+        </code>
+      )}
     </header>
   );
 }

@@ -9,6 +9,7 @@ import { usePreloadedCloseUps } from '../../pictures/PageCloseUp.tsx';
 import { isWithoutPicture } from '../../store/lesson/lesson-store.ts';
 import { retell } from '../../store/commands/story-navigation.ts';
 import { useLesson, usePage } from '../../store/hooks/use-page.ts';
+import { Words } from '../../design/Words.tsx';
 import css from './terminal.module.css';
 
 const explain = defineText('terminal.explain', 'Explain');
@@ -67,7 +68,11 @@ const Entry = memo(function Entry({
       data-screen={isScreen}
       data-columns={kind === 'stdout' && hasColumns(text)}
     >
-      {kind === 'stdout' || kind === 'stderr' ? <Printed text={text} sought={sought} /> : text}
+      {kind === 'stdout' || kind === 'stderr' ? (
+        <Printed text={text} sought={sought} />
+      ) : (
+        <Words text={text} />
+      )}
       {root !== undefined && !isComment(text) && (
         <ExplainLink root={root} isLatest={isLatestCommand} />
       )}

@@ -15,6 +15,7 @@ import { findOnMap, type MapOffer } from '../../store/commands/show-on-map.ts';
 import { pauseAt } from '../../store/commands/story-navigation.ts';
 import { useLesson, usePage } from '../../store/hooks/use-page.ts';
 import { QuotedSettings } from './QuotedSettings.tsx';
+import { Words } from '../../design/Words.tsx';
 import css from './problems.module.css';
 import { texts } from './texts.ts';
 import { focusTerminal } from '../../store/commands/show-panel.ts';
@@ -207,7 +208,9 @@ function Further({ problem: { object, places, commands, lesson } }: { readonly p
       )}
       {commands.map((line) => (
         <button key={line} type="button" disabled={!page.can.runCommands} onClick={() => run(line)}>
-          <code>{line}</code>
+          <code>
+            <Words text={line} />
+          </code>
         </button>
       ))}
       {lesson !== undefined && page.can.runCommands && (

@@ -7,6 +7,7 @@ import { usePage } from '../../../store/hooks/use-page.ts';
 import { lessonLabels } from '../labels.ts';
 import { useFormState } from '../../../store/hooks/use-stored.ts';
 import { useState } from 'react';
+import { Words } from '../../../design/Words.tsx';
 import css from '../lesson.module.css';
 
 export function LineToComplete({ line }: { readonly line: string }) {
@@ -62,18 +63,5 @@ export function LineToComplete({ line }: { readonly line: string }) {
         {say(lessonLabels['fill.run']())}
       </button>
     </span>
-  );
-}
-
-/** Wraps only between words, never inside `--replicas`. */
-export function Words({ text }: { readonly text: string }) {
-  return text.split(/( +)/).map((part, at) =>
-    at % 2 === 0 ? (
-      <span key={at} className={css.word}>
-        {part}
-      </span>
-    ) : (
-      part
-    ),
   );
 }

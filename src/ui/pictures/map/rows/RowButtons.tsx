@@ -20,6 +20,7 @@ import { measure } from '../layout/wrap.ts';
 import { uiLabels } from '../../../labels/ui.ts';
 import { useFormState } from '../../../store/hooks/use-stored.ts';
 import { focusTerminal } from '../../../store/commands/show-panel.ts';
+import { Words } from '../../../design/Words.tsx';
 import css from './row-buttons.module.css';
 
 const texts = defineTexts('map.buttons', {
@@ -265,7 +266,13 @@ function Question({ action: { label, fields, line }, name, close }: QuestionProp
             </div>
           </Fragment>
         ))}
-        {invalid ? <p role="alert">{say(invalid.hint)}</p> : <code>{line(values)}</code>}
+        {invalid ? (
+          <p role="alert">{say(invalid.hint)}</p>
+        ) : (
+          <code>
+            <Words text={line(values)} />
+          </code>
+        )}
         <Button kind="primary" type="submit" disabled={invalid !== undefined}>
           {say(texts.run())}
         </Button>
