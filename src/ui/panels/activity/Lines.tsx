@@ -118,18 +118,14 @@ export function Log({ entry, isMoving, isGone }: LogProps) {
   );
 }
 
-/** Stands above the step at which these chapters begin. A folded step can begin several. */
+/** Stands above the step at which these chapters begin. A folded step can begin several. Only the steps are numbered here. */
 function GroupHeading({ chapters }: { readonly chapters: readonly Chapter[] }) {
   const say = useSay();
   if (chapters.length === 0) return null;
 
   return (
     <li className={css.group} data-step-group>
-      {chapters.map((chapter) => (
-        <span key={chapter.number}>
-          <ChapterNumber chapter={chapter} /> {say(beatTitle(chapter.beat))}
-        </span>
-      ))}
+      {[...new Set(chapters.map(({ beat }) => say(beatTitle(beat))))].join(' · ')}
     </li>
   );
 }

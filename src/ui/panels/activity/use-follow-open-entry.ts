@@ -6,11 +6,26 @@ import { shortHeight } from '../../design/wide.ts';
 
 /** In pixels. */
 const minLogHeight = 44;
+const minStepHeight = 100;
 
 /** A close-up that is too tall takes its room from the spacing. */
 function fit(step: HTMLElement, height: number): void {
   step.dataset['fit'] = 'normal';
   if (step.offsetHeight > height) step.dataset['fit'] = 'tight';
+}
+
+/** Moves a step's links below the pane's edge, if that would slice them. */
+function keepLinksWhole(box: HTMLElement): void {
+  const links = box.querySelector<HTMLElement>('[data-story-tools]');
+  if (links === null) return;
+
+  links.style.marginTop = '';
+
+  const [{ top, bottom }, edge] = [
+    links.getBoundingClientRect(),
+    box.getBoundingClientRect().bottom,
+  ];
+  if (top < edge && bottom > edge + 1) links.style.marginTop = `${edge - top}px`;
 }
 
 /** Scrolls as little as shows the target, and then on to where no line is cut in half at the top. */
@@ -19,9 +34,11 @@ function reveal(box: HTMLElement): void {
   if (entry === null) return;
 
   const step = entry.querySelector<HTMLElement>('[data-story]');
-  // The open entry's heading sticks to the top, above its lines, except on a short screen.
-  const isShort = innerHeight < shortHeight;
-  const headHeight = isShort ? 0 : (entry.firstElementChild?.clientHeight ?? 0);
+  // The open entry's heading sticks to the top, above its lines, unless the screen or a step needs its room.
+  const ownHeight = entry.firstElementChild?.clientHeight ?? 0;
+  const isShort =
+    innerHeight < shortHeight || (step !== null && ownHeight + minStepHeight > box.clientHeight);
+  const headHeight = isShort ? 0 : ownHeight;
   box.style.setProperty('--head-height', `${headHeight}px`);
   if (step !== null) fit(step, box.clientHeight - headHeight);
 
@@ -32,7 +49,7 @@ function reveal(box: HTMLElement): void {
   // A short phone's card would slice a line, so the chapters begin below its edge.
   const restHeight = isOnlyVoice && !isShort ? Math.max(0, box.clientHeight - headHeight) : 0;
   box.style.setProperty('--rest-height', `${restHeight}px`);
-  entry.dataset['isCramped'] = String(isCramped);
+  entry.dataset['isCramped'] = String(isCramped || isShort);
 
   const target = step ?? entry;
   const leastTop = target.offsetTop + target.offsetHeight - box.clientHeight;
@@ -84,6 +101,7 @@ export function useFollowOpenEntry(open: EventId | undefined) {
     let isFirst = true;
     const observer = new ResizeObserver(() => {
       if (isFirst || !wouldMoveAim(box)) reveal(box);
+      keepLinksWhole(box);
       isFirst = false;
     });
     observer.observe(box, { box: 'border-box' });

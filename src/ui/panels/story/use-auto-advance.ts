@@ -3,18 +3,21 @@ import { useEffect } from 'react';
 import { say } from '../../i18n/say.ts';
 import { nextStep } from '../../store/commands/story-navigation.ts';
 import { usePage, useStory } from '../../store/hooks/use-page.ts';
+import { shownStep } from '../../store/mirror/story-store.ts';
 import { readingMs } from './reading-time.ts';
 
 export function useAutoAdvance(): void {
   const page = usePage();
   const told = useStory(({ autoAdvances, openStory }) => (autoAdvances ? openStory : undefined));
+  const sentence = useStory((state) =>
+    state.autoAdvances ? shownStep(state)?.sentence : undefined,
+  );
 
   useEffect(() => {
     if (told === undefined || told.isSearching) return undefined;
     if (told.isAtEnd) return page.story.setAutoAdvances(false);
 
-    const sentence = told.story.steps.at(-1)?.sentence;
     const timer = setTimeout(() => nextStep(page), readingMs(sentence ? say(sentence) : ''));
     return () => clearTimeout(timer);
-  }, [page, told]);
+  }, [page, told, sentence]);
 }

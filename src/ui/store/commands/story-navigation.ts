@@ -49,13 +49,19 @@ export function pauseAt(page: Page, toMs: number): void {
   page.session.control({ control: 'seek', toMs });
 }
 
-/** Requests the next step from the session. `settledStory` waits for it. */
+/** Requests the next step from the session. `settledStory` waits for it. An expanded step's other stages come first. */
 export function nextStep(page: Page): void {
-  page.session.control({ control: 'next-step' });
+  const { stage, openStory } = page.story.state;
+  const stages = openStory?.story.steps.at(-1)?.details ?? [];
+  if (stage !== undefined && stage + 1 < stages.length) moveToStage(page, stage + 1);
+  else page.session.control({ control: 'next-step' });
 }
 
-/** Goes back one step, and stops advancing automatically. */
+/** Goes back one stage or step, and stops advancing automatically. */
 export function previousStep(page: Page): void {
+  const { stage } = page.story.state;
+  if (stage !== undefined) return showStage(page, stage === 0 ? undefined : stage - 1);
+
   page.story.setAutoAdvances(false);
   page.session.control({ control: 'previous-step' });
 }
@@ -63,6 +69,10 @@ export function previousStep(page: Page): void {
 /** Shows one stage of the current step at its own moment, or the step itself again. */
 export function showStage(page: Page, stage: number | undefined): void {
   page.story.setAutoAdvances(false);
+  moveToStage(page, stage);
+}
+
+function moveToStage(page: Page, stage: number | undefined): void {
   page.story.showStage(stage);
   page.session.control({ control: 'stage', stage });
 }
