@@ -36,7 +36,7 @@ const roomyNameScale = 1.12;
 /** A pod's own padding and border. */
 const edgePadding = 12;
 /** The padding of a pod that barely holds its name and its word. */
-const tightPadding = 8;
+const tightPadding = 11;
 /** Three letters and an ellipsis, which still tell a row's pods apart. */
 const minCutNameWidth = 28;
 /** To the right of an area's pods, for calls and visitors. */
@@ -405,9 +405,9 @@ export function placeClosedCell(
   content: MapContent,
 ): Cell {
   const { marks, timers } = placeWithTimers(row, pods, area, shape, content);
-  // No call reaches a pod that is down, so the last one of a line may take the lane.
+  // No call reaches a pod that is down, so one that fills its line may take the lane.
   const spareOf = (mark: PodMark) =>
-    podVerdict(mark.pods[0]) === 'down' && right(mark) >= area.x + area.w - 1 ? laneWidth - 1 : 0;
+    podVerdict(mark.pods[0]) === 'down' && mark.w >= area.w - 1 ? laneWidth - 1 : 0;
   const worded = marks.map((mark) =>
     mark.form === 'named' ? withWord(mark, spareOf(mark), content) : mark,
   );

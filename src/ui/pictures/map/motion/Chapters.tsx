@@ -1,4 +1,4 @@
-// The numbers of the chapters so far, each at its actor.
+// The numbers of the chapters so far, each at its actors.
 import { useEffect, useState, type RefObject } from 'react';
 import type { Chapter } from '#scene/tell/story/chapters.ts';
 import { ChapterNumber } from '../../../design/ChapterNumber.tsx';
@@ -6,11 +6,8 @@ import { useIsWide } from '../../../design/wide.ts';
 import type { EventId } from '../../../store/base/types.ts';
 import { useLesson, useRun, useStory } from '../../../store/hooks/use-page.ts';
 import { useLayout } from '../map-context.ts';
-import { placeOfActor } from './routes.ts';
+import { placeChapters } from './chapter-places.ts';
 import css from './chapters.module.css';
-
-/** Keeps a number at the top of the map whole, in the layout's pixels. */
-const minTop = 10;
 
 interface MapProps {
   readonly map: RefObject<HTMLElement | null>;
@@ -42,21 +39,15 @@ function Numbers({ map, root, chapters }: NumbersProps) {
   }, [map, root]);
   if (dismissed === root) return null;
 
-  const places = new Set(chapters.flatMap((chapter) => placeOfActor(layout, chapter.actor) ?? []));
-  return [...places].map((place, at) => (
+  return placeChapters(layout, chapters).map(({ x, y, chapter }, at) => (
     <span
       key={at}
-      className={css.numbers}
-      style={{ left: place.x, top: Math.max(minTop, place.y - 3) }}
+      className={css.number}
+      style={{ left: x, top: y }}
       aria-hidden="true"
       data-chapter-numbers
-      data-on-machine={layout.boxes.some((box) => box === place)}
     >
-      {chapters
-        .filter((chapter) => placeOfActor(layout, chapter.actor) === place)
-        .map((chapter) => (
-          <ChapterNumber key={chapter.number} chapter={chapter} />
-        ))}
+      <ChapterNumber chapter={chapter} />
     </span>
   ));
 }

@@ -60,7 +60,10 @@ function Containers({ pod, room }: { readonly pod: PodRecord; readonly room: num
 
   const imageOf = (image: string) =>
     [shortImage(image, 'tag'), shortImage(image)].find(
-      (each) => containers.length === 1 && widthOf(1) + measure(each) <= room,
+      (each) =>
+        containers.length === 1 &&
+        each !== containers[0]?.name &&
+        widthOf(1) + 4 + measure(each) <= room,
     );
 
   return (

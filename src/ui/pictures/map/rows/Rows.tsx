@@ -55,13 +55,13 @@ export function RowView({ placed, isQuiet, showsVersions }: RowProps & RowOption
   const inRow = <T extends Rect>(rect: T): T => ({ ...rect, y: rect.y - y });
   const color = showsVersions ? 'cold' : colorOf(page, row);
   const cramped = crampedWidthsOf(rows);
-  const pointed = usePointedRow(row, !isQuiet && frame === undefined);
+  const pointed = usePointedRow(placed, !isQuiet && frame === undefined);
 
   return (
     <div
       className={css.row}
       {...pointed.handlers}
-      data-pointed={pointed.object && true}
+      data-pointed={pointed.isPointed || undefined}
       data-starting={isStarting(row, isSlowMotion) || undefined}
       style={
         {
@@ -97,7 +97,7 @@ export function RowView({ placed, isQuiet, showsVersions }: RowProps & RowOption
       )}
       {pointed.object && (
         <Part name="menu">
-          <ClosedRowButtons object={pointed.object} top={bottom(placed.label) - y} />
+          <ClosedRowButtons object={pointed.object} top={bottom(placed.label) - y + 2} />
         </Part>
       )}
       {lines.map((line) => (
