@@ -23,11 +23,12 @@ async function loseWorker(page: Page): Promise<number> {
   return (await watchFrames(page, readingMs)).perSecond;
 }
 
-/** From a click on Skip until the next chapter plays. The button is Go live while one does. */
+/** From a click on Skip until the next chapter plays. It waits for the earlier chapters to end. */
 const timeSkip = (page: Page): Promise<number> =>
   page.evaluate(async (selector) => {
     const find = (wanted: string) => document.querySelector<HTMLElement>(wanted);
-    while (find(selector) === null) await new Promise(requestAnimationFrame);
+    while (find(selector) === null || find('[data-replay]') !== null)
+      await new Promise(requestAnimationFrame);
 
     const began = performance.now();
     find(selector)?.click();

@@ -50,7 +50,6 @@ test('Machines, Apps and Browser show one failure rate, below the page of the sh
   await expect(page.locator('[data-page-age]')).toBeVisible();
 
   await page.locator('[data-choice="worker"]').click();
-  await page.locator('[data-dismiss-closeup]').click();
   await expect(terrarium.machine('traffic')).toContainText('% fail');
   await page.locator('[data-play-pause]').click();
 

@@ -53,7 +53,9 @@ test('Apply plays its effects in order, and the next offer is a Service @everywh
     /scheduler|스케줄러/,
     /kubelet/,
   ]);
-  await expect(page.locator('[data-chapter-numbers] > *')).toHaveCount(terrarium.phone ? 0 : 5);
+  await expect(page.locator('[data-chapter-numbers] > *')).toHaveText(
+    terrarium.phone ? [] : ['1', '2', '3', '4', '5', '5', '5'],
+  );
 
   expect(await inTray()).toHaveLength(3);
   expect((await titles()).join()).toMatch(/(controllers|컨트롤러).*(scheduler|스케줄러).*kubelet/);
@@ -132,8 +134,8 @@ test('without typing: scale, give a bad version, see why it fails, and roll back
   await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(3);
 
   await press('[data-workload="default/hello"]');
-  await press('[data-row-action="more"]');
-  await press('[data-row-action="more"]');
+  await press('[data-row-action="more"] >> nth=-1');
+  await press('[data-row-action="more"] >> nth=-1');
   await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(5);
 
   await press('[data-row-action="new-version"]');
@@ -162,7 +164,7 @@ test("a row's buttons are found by hovering and from a pod, and stay under the p
   await terrarium.apply();
   await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(3);
 
-  const more = page.locator('[data-row-action="more"]');
+  const more = page.locator('[data-row-action="more"]').last();
   await page.locator('[data-workload="default/hello"]').hover();
   await expect(more).toBeVisible();
 
@@ -196,7 +198,7 @@ test('Skip skips even if slow motion begins while it is pressed, and Details sta
   await expect(page.locator('[data-replay]')).toBeVisible();
   await expect(page.locator('[data-skip-countdown]')).toBeVisible();
   await page.mouse.up();
-  await expect(page.locator('#cluster [data-countdown="toleration"]')).toHaveCount(1);
+  await expect(page.locator('[data-countdown="toleration"]')).toHaveCount(1);
 
   await terrarium.skipCountdown();
   await expect(page.locator('[data-pod^="shop/web-"]:not([data-node="w1-k8s"])')).toHaveCount(3);
@@ -254,7 +256,13 @@ test('a worker that is powered off by keyboard fails requests, and its countdown
   const stubs = page.locator('[data-service="shop/web"] [data-endpoint]');
   await terrarium.press('page:time.pause');
   await page.locator('[data-power="w1-k8s"]').press('Enter');
-  await expect(page.locator('[data-badge="w1-k8s"] [data-countdown]')).toContainText('NotReady in');
+  await expect(page.locator('[data-countdown]')).toHaveText(/^NotReady in.*eviction 5:00 later$/);
+  await expect(page.locator('[data-caption]')).toContainText('w1 is off');
+  await expect(page.locator('#cluster').getByText('off, not noticed')).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Skip/ })).toHaveText(['Skip']);
+  await expect(page.locator('[data-tab="files"]')).toHaveAttribute('aria-pressed', 'true');
+  await page.locator('[data-why-wait]').press('Enter');
+  await expect(page.locator('[data-tab-body="closeup"] [data-closeup="clocks"]')).toBeVisible();
   await expect(page.locator('[data-edge="part:w1-k8s/kubelet hub"]')).toHaveAttribute(
     'data-connection',
     'broken',
@@ -265,10 +273,11 @@ test('a worker that is powered off by keyboard fails requests, and its countdown
 
   await terrarium.press('page:time.play');
   await expect.poll(failures).toContain('unreachable');
-  await terrarium.skipCountdown();
+  await page.locator('[data-skip-countdown]').press('Enter');
   await expect(stubs).toHaveCount(2);
   await expect(page.locator('[data-service="shop/cart"]')).toHaveAttribute('data-empty', 'true');
-  await expect(page.locator('#cluster [data-countdown="toleration"]')).toHaveCount(1);
+  await expect(page.locator('[data-countdown="toleration"]')).toHaveCount(1);
+  await expect(page.locator('[data-caption] [data-skip-countdown]')).toBeFocused();
   await expect.poll(failures).toContain('no-endpoints');
 });
 
@@ -329,7 +338,7 @@ test('nothing moves through a rollout, three failures and their repair', async (
 
   const toggle = (machine: string) => page.locator(`[data-power="${machine}-k8s"]`).click();
   await toggle('w2');
-  await page.locator('#cluster [data-countdown="toleration"]').first().waitFor();
+  await page.locator('[data-countdown="toleration"]').first().waitFor();
   for (const machine of ['m1', 'm2']) await toggle(machine);
   await expect(page.locator('[data-row="etcd"]')).toContainText('no quorum');
   for (const machine of ['m1', 'm2', 'w2']) await toggle(machine);

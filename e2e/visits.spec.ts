@@ -96,8 +96,9 @@ class Visit {
 
   /** Presses the jump button, whatever it says, until `reached` holds. */
   async skipUntil(reached: () => Promise<boolean>): Promise<void> {
-    const jump = this.player.locator('[data-live], [data-skip-countdown], [data-skip]');
-    const press = async () => (await reached()) || jump.click().then(() => false);
+    const jump = this.page.locator('[data-live], [data-skip-countdown], [data-skip]').first();
+    // Under the pointer, Skip wouldn't turn into another button.
+    const press = async () => (await reached()) || jump.dispatchEvent('click').then(() => false);
     await expect.poll(press, { timeout: 180_000, intervals: [1000] }).toBe(true);
   }
 }

@@ -277,6 +277,8 @@ export interface RequestsRecord {
   readonly answered: number;
   /** Other responses, requests without one, and failed attempts to connect. */
   readonly failed: number;
+  /** When it last answered one. */
+  readonly answeredMs: number | undefined;
   /** Whether some of its latest requests failed. */
   readonly isFailing: boolean;
 }

@@ -1,5 +1,6 @@
 // Says what the picture is showing: as its title on a desktop, and below it everywhere else.
 import { Snail } from 'lucide-react';
+import { useShallow } from 'zustand/shallow';
 import { defineTexts } from '#text/text.ts';
 import { Marked } from '../design/Marked.tsx';
 import { useIsWide } from '../design/wide.ts';
@@ -27,6 +28,9 @@ import { podVerdict } from '#scene/model/facts/verdicts.ts';
 import { beatTitle } from '#scene/tell/story/beats.ts';
 import { subjectOfCaption } from './caption-subject.ts';
 import { chapterOfStep } from './open-chapter.ts';
+import { LostWorkerControls, useLostWorkerSentence } from './LostWorker.tsx';
+import { countServingPods, describeServingPods } from './running-title.ts';
+import { useShownProblems } from '../store/hooks/shown-problems.ts';
 import { ChapterSentence } from './ChapterSentence.tsx';
 
 const texts = defineTexts('caption', {
@@ -81,6 +85,7 @@ export function Caption(props: CaptionProps) {
         {isTitle && !tellsStep && !banner && !isCovered && <OpenChapter />}
         {notices}
       </div>
+      {isTitle && <LostWorkerControls />}
       {!isQuiet && children}
     </section>
   );
@@ -112,20 +117,20 @@ function StepSentence() {
   return step && <CaptionSentence text={say(step.sentence)} />;
 }
 
-/** Activity has the open step's sentence, so the title only names its chapter, or else its beat. */
+/** Activity has the open step's sentence and number, so the title only names its chapter, or else its beat. */
 function OpenChapter() {
   const say = useSay();
   const story = useStory(({ openStory }) => (openStory?.isAtEnd ? undefined : openStory?.story));
   const chapters = useActivity(
     ({ entries }) => entries.find(({ root }) => root === story?.root)?.chapters,
   );
-  const step = story?.steps.at(-1);
+  const step = useStory(shownStep);
+  const isStage = useStory(({ stage }) => stage !== undefined);
   if (story === undefined || step === undefined) return null;
 
-  const chapter = chapterOfStep(chapters ?? [], step, story.steps.length);
+  const chapter = isStage ? undefined : chapterOfStep(chapters ?? [], step, story.steps.length);
   return (
     <div className={css.title}>
-      {chapter && <ChapterNumber chapter={chapter} />}
       <p>{say(beatTitle((chapter ?? step).beat))}</p>
     </div>
   );
@@ -241,6 +246,7 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
   const isSkipping = useRun((run) => run.isSkipping);
   const isToldByCard = useIsToldByCard();
   const keepsChapter = useKeepsChapter(isTitle);
+  const lostWorker = useLostWorkerSentence();
 
   const sentence = recovery?.sentence ?? result ?? latest?.sentence;
   const subject = subjectOfCaption({
@@ -251,12 +257,14 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
     isInLesson,
     isToldByCard,
     hasCountdown: wait !== undefined,
+    hasLostWorker: lostWorker !== undefined,
     hasResult: sentence !== undefined && !isFromEarlierStep,
     isAtRest: !isSkipping && (motion === undefined || motion.isOver),
     hasRoomForHint: hasHint,
   });
 
   if (subject === 'chapter') return <PlayingSentence isTitle={isTitle} />;
+  if (subject === 'lost-worker') return lostWorker && <Headline text={say(lostWorker)} isSpoken />;
   if (subject === 'result') return sentence && <CaptionSentence text={say(sentence)} />;
   if (subject === 'countdown' && wait !== undefined)
     return (
@@ -265,9 +273,31 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
       </p>
     );
 
-  const hint = picture === 'timeline' ? texts.timelineHint() : texts.hint();
-  return subject === 'hint' && picture !== 'apps' && <p className={css.hint}>{say(hint)}</p>;
+  if (subject !== 'hint' || picture === 'apps') return null;
+  if (picture === 'timeline') return <p className={css.hint}>{say(texts.timelineHint())}</p>;
+  return <AtRest mayTellApp={isTitle && can.showActivity} />;
 }
+
+/** Once the user has acted, the title says how their visited app is doing. Otherwise it has the hint. */
+function AtRest({ mayTellApp }: { readonly mayTellApp: boolean }) {
+  const say = useSay();
+  const hasActed = useActivity(({ entries }) => entries.length > 0);
+  const isWell = useShownProblems().every(({ level }) => level === 'note');
+  const serving = useScene(
+    useShallow((scene) => (mayTellApp && hasActed && isWell ? countServingPods(scene) : undefined)),
+  );
+
+  if (serving === undefined) return <p className={css.hint}>{say(texts.hint())}</p>;
+  return <Headline text={say(describeServingPods(serving))} />;
+}
+
+const Headline = ({ text, isSpoken }: { readonly text: string; readonly isSpoken?: boolean }) => (
+  <div className={css.title} data-is-long={text.length > maxTitleLength}>
+    <p className={css.headline} data-spoken={isSpoken}>
+      {text}
+    </p>
+  </div>
+);
 
 /** A long sentence is cut off after two lines, so it's also the title. */
 const CaptionSentence = ({ text }: { readonly text: string }) => (

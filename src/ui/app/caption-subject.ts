@@ -12,6 +12,8 @@ export interface Situation {
   /** The lesson's card has a question or a result. */
   readonly isToldByCard: boolean;
   readonly hasCountdown: boolean;
+  /** The title has a lost worker's countdown. */
+  readonly hasLostWorker: boolean;
   /** The latest change has a sentence, and it isn't from an earlier step of the lesson. */
   readonly hasResult: boolean;
   /** No change is under way, and no time is being skipped. */
@@ -19,7 +21,7 @@ export interface Situation {
   readonly hasRoomForHint: boolean;
 }
 
-type Subject = 'chapter' | 'countdown' | 'result' | 'hint';
+type Subject = 'chapter' | 'lost-worker' | 'countdown' | 'result' | 'hint';
 
 export function subjectOfCaption(situation: Situation): Subject | undefined {
   const { hasActivity, isInLesson, hasCountdown, isAtRest } = situation;
@@ -29,6 +31,7 @@ export function subjectOfCaption(situation: Situation): Subject | undefined {
 
   // Activity has the result and what it waits for, unless this page has none or a lesson hides it.
   if (hasActivity && !isInLesson) {
+    if (situation.hasLostWorker) return 'lost-worker';
     if (situation.keepsChapter) return 'chapter';
     return isAtRest && !hasCountdown ? 'hint' : undefined;
   }

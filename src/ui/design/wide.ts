@@ -8,6 +8,9 @@ const wide = `(min-width: 900px) and (min-height: ${shortHeight}px)`;
 const sideways = `(min-width: 560px) and (height < ${shortHeight}px)`;
 const shortPhone = `(width < 900px) and (height < 760px), (height < ${shortHeight}px)`;
 
+/** Whether the left column has larger type. */
+export const isLarge = (): boolean =>
+  matchMedia('(min-width: 1700px) and (min-height: 900px)').matches;
 /** Whether the desktop layout fits. */
 export const isWide = (): boolean => matchMedia(wide).matches;
 /** Like `isWide`, for components. */

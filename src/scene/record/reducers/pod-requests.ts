@@ -18,6 +18,7 @@ const failingMs = 5000;
 interface Tally {
   answered: number;
   failed: number;
+  answeredMs?: number;
   failedMs: number;
 }
 
@@ -77,6 +78,7 @@ export class PodRequestsReducer {
 
     tally.answered += answered;
     tally.failed += failed;
+    if (answered > 0) tally.answeredMs = atMs;
     if (failed > 0) tally.failedMs = atMs;
     this.unwritten.add(pod);
   }
@@ -89,14 +91,14 @@ export class PodRequestsReducer {
 
     this.writtenMs = nowMs;
     for (const pod of [...this.unwritten].slice(0, maxWrites)) {
-      const { answered, failed, failedMs } = this.tallies.get(pod) as Tally;
+      const { answered, failed, answeredMs, failedMs } = this.tallies.get(pod) as Tally;
       const isFailing = nowMs - failedMs < failingMs;
       this.unwritten.delete(pod);
 
       // Requests can still be sent to the address of a deleted pod.
       if (store.get(pod) === undefined) this.tallies.delete(pod);
       else {
-        const counts = { id: requestsIdOf(pod), answered, failed, isFailing };
+        const counts = { id: requestsIdOf(pod), answered, failed, answeredMs, isFailing };
         store.put({ table: 'requests', ...counts } satisfies RequestsRecord, nowMs, 0);
       }
     }

@@ -2,6 +2,7 @@
 // picture's rectangle is the same in every mode but a lesson, whose terminal is below it.
 import { memo, useState } from 'react';
 import { onDemand } from '../../design/on-demand.tsx';
+import { isLarge } from '../../design/wide.ts';
 import { Part } from '../../design/Part.tsx';
 import { Player } from '../../panels/player/Player.tsx';
 import { Picture } from '../../pictures/Picture.tsx';
@@ -12,6 +13,7 @@ import { isStepping } from '../../store/mirror/story-store.ts';
 import { columnTabs, frontOf, lowerTabs, type Tab } from '../../store/workspace/tabs.ts';
 import { useLesson, usePage, useStory, useView } from '../../store/hooks/use-page.ts';
 import { Caption } from '../Caption.tsx';
+import { WithTitledWorker } from '../LostWorker.tsx';
 import { Notices } from '../Notices.tsx';
 import { TopBar } from '../TopBar.tsx';
 import { Card, useCardName } from './Card.tsx';
@@ -38,6 +40,11 @@ const projectorZoom = 1.25;
 
 const usualColumnWidth = (): number =>
   Math.max(minColumnWidth, Math.min(0.39 * innerWidth, innerWidth - mapWidth, maxColumnWidth));
+
+function usualEditorHeight(): number | string {
+  if (innerHeight < 800) return 332;
+  return isLarge() ? '54%' : '46%';
+}
 
 export function DesktopPage() {
   const isProjector = useView((view) => view.isProjector);
@@ -146,7 +153,7 @@ function Column() {
   // A card has an id of its own, so that the device remembers the border for each.
   const size = hasCard
     ? { id: 'card', defaultSize: innerHeight < 800 ? '69%' : '62%' }
-    : { id: 'editor', defaultSize: innerHeight < 800 ? 332 : '46%' };
+    : { id: 'editor', defaultSize: usualEditorHeight() };
   const panes = [
     { ...size, slot: 'upper', minSize: tabsHeight + failuresHeight, content: upperPane },
     { id: 'lower', minSize: tabsHeight, content: lowerPane },
@@ -194,20 +201,22 @@ const Stage = memo(function Stage() {
 
   return (
     <div className={css.stage} data-has-dock={hasDock}>
-      <Caption isTitle tellsStep={!isActivityShown} notices={<DeskNotices isInCaption />} />
-      <div className={css.ground} inert={isCovered} data-ground>
-        <Picture
-          insets={{ ...nothingCovered, bottom: spare, spare }}
-          fitsRoom={isFreePlay}
-          scale={isProjector ? projectorZoom : 1}
-        />
-      </div>
-      {hasDock && (
-        <Part name="terminal">
-          <Dock />
-        </Part>
-      )}
-      <PlayerPlace />
+      <WithTitledWorker>
+        <Caption isTitle tellsStep={!isActivityShown} notices={<DeskNotices isInCaption />} />
+        <div className={css.ground} inert={isCovered} data-ground>
+          <Picture
+            insets={{ ...nothingCovered, bottom: spare, spare }}
+            fitsRoom={isFreePlay}
+            scale={isProjector ? projectorZoom : 1}
+          />
+        </div>
+        {hasDock && (
+          <Part name="terminal">
+            <Dock />
+          </Part>
+        )}
+        <PlayerPlace />
+      </WithTitledWorker>
     </div>
   );
 });

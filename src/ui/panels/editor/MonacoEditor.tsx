@@ -14,8 +14,6 @@ import css from './editor.module.css';
 
 type Editor = monaco.editor.IStandaloneCodeEditor;
 
-/** This and the other metrics are also those of the light editor, in the style sheet. */
-const lineHeight = 18;
 const views = new WeakMap<monaco.editor.ITextModel, monaco.editor.ICodeEditorViewState | null>();
 
 function modelOf(page: Page, path: string): monaco.editor.ITextModel {
@@ -30,13 +28,15 @@ function modelOf(page: Page, path: string): monaco.editor.ITextModel {
 }
 
 function create(element: HTMLElement): Editor {
+  // These and the other metrics are also those of the light editor, in the style sheet.
+  const pixelsOf = (name: string) => parseFloat(getComputedStyle(element).getPropertyValue(name));
   const editor = monaco.editor.create(element, {
     model: null,
     automaticLayout: true,
     // The page's own fonts include Hangul.
     fontFamily: getComputedStyle(document.documentElement).getPropertyValue('--mono'),
-    fontSize: 13,
-    lineHeight,
+    fontSize: pixelsOf('--code-size'),
+    lineHeight: pixelsOf('--code-line'),
     lineNumbersMinChars: 4,
     // The folding controls take 16 px.
     lineDecorationsWidth: 0,

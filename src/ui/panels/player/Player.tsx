@@ -1,5 +1,6 @@
 // The player: Back, Play, Next, the scrubber, one jump button, speed, Undo and Redo. Its controls
 // never move, and one that doesn't apply is disabled.
+import { use } from 'react';
 import { Pause, Play, Redo2, SkipBack, SkipForward, Undo2 } from 'lucide-react';
 import { defineTexts } from '#text/text.ts';
 import { isAtStep, isInStory } from '#session/playback/playhead.ts';
@@ -19,13 +20,18 @@ import {
 import { canRedo } from '../../store/saver/cluster-saver.ts';
 import { savedTexts } from '../../store/saver/texts.ts';
 import { stepBack, stepForward } from '../../store/commands/story-navigation.ts';
-import { useActivity, usePage, useRun, useSaved, useStory } from '../../store/hooks/use-page.ts';
+import { useActivity, usePage, useRun, useSaved } from '../../store/hooks/use-page.ts';
+import { useScene, useStory } from '../../store/hooks/use-page.ts';
 import { minSkipMs, skipWait } from '../../store/commands/skip-wait.ts';
 import { useNextWait } from '../story/next-wait.ts';
 import { useAutoAdvance } from '../story/use-auto-advance.ts';
 import { Track } from './Track.tsx';
 import { useExpectedSkip } from './use-expected-skip.ts';
-import { useIsReplay } from './use-is-replay.ts';
+import { useIsAway, useIsReplay } from './use-is-replay.ts';
+import { usePointedSkip } from './use-pointed-skip.ts';
+import { workerWaitsOf } from '../../pictures/map/content/timers.ts';
+import { TitledWorkerContext } from '../../pictures/map/map-context.ts';
+import { skipLabel } from '../../pictures/map/motion/Countdown.tsx';
 import { pageLabels } from '../../labels/page.ts';
 import css from './player.module.css';
 
@@ -93,7 +99,9 @@ function Transport() {
   const say = useSay();
   const isStepping = useRun(({ playhead }) => isAtStep(playhead));
   const isAwaiting = useRun(({ playhead }) => playhead.kind === 'awaiting');
-  const isAtFirst = useRun(({ playhead }) => 'step' in playhead && playhead.step <= 1);
+  const isAtStage = useStory(({ stage }) => stage !== undefined);
+  const isAtFirst =
+    useRun(({ playhead }) => 'step' in playhead && playhead.step <= 1) && !isAtStage;
   const isRunning = useRun((run) => run.playing);
   const autoAdvances = useStory((state) => state.autoAdvances);
   const firstMs = useActivity(({ entries }) => entries.find(({ steps }) => steps.length > 0)?.atMs);
@@ -146,48 +154,63 @@ function Clock() {
 /** Go live while the picture is behind. Otherwise it skips to the next timer, or else ahead. */
 function useJump() {
   const page = usePage();
-  const isAway = useRun(
-    ({ playhead }) => ['past', 'review'].includes(playhead.kind) || isAtStep(playhead),
-  );
+  const isAway = useIsAway();
   const isReplay = useIsReplay();
   const wait = useNextWait();
   const untilMs = wait?.untilMs ?? 0;
   const leftMs = useRun(({ sceneMs }) => Math.max(0, Math.ceil((untilMs - sceneMs) / 1000) * 1000));
+  const titled = use(TitledWorkerContext);
+  const isInTitle = useScene(
+    (scene) =>
+      wait !== undefined && titled !== undefined && workerWaitsOf(scene).get(wait) === titled,
+  );
   useExpectedSkip(isAway ? undefined : wait);
 
   if (isAway || isReplay)
     return {
+      kind: 'live',
       label: texts.goLive(),
       run: () => goLive(page),
       marks: { 'data-live': true, 'data-skip-motion': isReplay || undefined },
-    };
+    } as const;
 
-  if (leftMs >= minSkipMs)
+  if (leftMs >= minSkipMs || isInTitle)
     return {
+      kind: 'countdown',
       label: texts.skipWait({ time: timeLeft(leftMs) }),
       run: () => skipWait(page, untilMs),
-      marks: { 'data-skip-countdown': true },
-    };
+      marks: isInTitle ? { 'data-is-in-title': true } : { 'data-skip-countdown': true },
+    } as const;
 
   return {
+    kind: 'ahead',
     label: texts.skipAhead(),
     run: () => page.session.control({ control: 'next-moment' }),
     marks: { 'data-skip': true },
-  };
+  } as const;
 }
 
 /** Slow motion can begin at any moment, so this does what it said when it was pressed. */
 export function Jump() {
   const say = useSay();
   const { shown, handlers, release } = useHeldWhilePressed(useJump());
+  const pointed = usePointedSkip(shown.kind);
+  const { stale } = pointed;
+  const staleLabel = stale === 'ahead' ? texts.skipAhead() : skipLabel();
   const jump = () => {
     release();
-    shown.run();
+    if (stale === undefined) shown.run();
   };
 
   return (
-    <Button className={css.jump} onClick={jump} {...handlers} {...shown.marks}>
-      {say(shown.label)}
+    <Button
+      className={css.jump}
+      onClick={jump}
+      {...handlers}
+      {...pointed.handlers}
+      {...(stale ? { 'aria-disabled': true } : shown.marks)}
+    >
+      {say(stale ? staleLabel : shown.label)}
     </Button>
   );
 }

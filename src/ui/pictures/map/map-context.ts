@@ -9,6 +9,9 @@ export const LayoutContext = createContext<MapLayout | undefined>(undefined);
 /** The ids of the records that the selection talks to. Undefined while nothing is dimmed. */
 export const PeersContext = createContext<readonly string[] | undefined>(undefined);
 
+/** The lost worker whose countdown is in the picture's title, so that the map and the player don't repeat it. */
+export const TitledWorkerContext = createContext<string | undefined>(undefined);
+
 export function useLayout(): MapLayout {
   const layout = use(LayoutContext);
   if (layout === undefined) throw new Error('a part of the map is drawn outside of it');

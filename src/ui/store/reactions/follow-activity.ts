@@ -49,7 +49,8 @@ export function followActivity(page: Stores): void {
     if (!isNew || isStepping(story.state)) return;
 
     const hasUnappliedText = files.unapplied.has(files.state.chosen ?? helloPath);
-    view.report({ type: 'faultInjected', hasUnappliedText });
+    const isLostWorker = outcome.closeUp?.first.name === 'clocks';
+    view.report({ type: 'faultInjected', hasUnappliedText, isLostWorker });
   });
 
   page.run.subscribe((now, before) => {

@@ -10,7 +10,8 @@ const upperTabs: readonly Tab[] = ['files', 'browser', 'etcd', 'closeup'];
 const after = (situation: Situation, ...events: readonly WorkspaceEvent[]) =>
   events.reduce((state, event) => next(state, event, situation), firstWorkspace('machines'));
 const chose = (tab: Tab): WorkspaceEvent => ({ type: 'tabChosen', tab });
-const fault: WorkspaceEvent = { type: 'faultInjected', hasUnappliedText: false };
+const fault = { type: 'faultInjected', hasUnappliedText: false, isLostWorker: false } as const;
+const lostWorker = { ...fault, isLostWorker: true };
 const action: WorkspaceEvent = { type: 'actionStarted' };
 
 it('keeps each pane’s tab, and returns to the one that Details covered', () => {
@@ -27,6 +28,8 @@ it.each<[string, Situation, readonly WorkspaceEvent[], Tab]>([
   ['stays behind etcd', desktop, [chose('etcd'), fault], 'etcd'],
   ['stays back once dismissed', desktop, [fault, { type: 'closeUpDismissed' }, fault], 'files'],
   ['gives way to a story', desktop, [fault, { type: 'storyOpened' }], 'files'],
+  ['stays back for a lost worker', desktop, [fault, lostWorker], 'files'],
+  ['answers why that takes so long', desktop, [lostWorker, { type: 'waitQuestioned' }], 'closeup'],
   ['is not for a phone', phone, [fault], 'files'],
 ])('a fault’s close-up %s', (_, situation, events, front) => {
   expect(frontOf(after(situation, ...events).recent, upperTabs)).toBe(front);

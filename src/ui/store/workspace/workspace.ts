@@ -48,11 +48,15 @@ export type WorkspaceEvent =
   | { readonly type: 'closeUpChosen'; readonly subject: Subject | undefined }
   | { readonly type: 'sequenceChosen'; readonly isSequence: boolean }
   | { readonly type: 'selected'; readonly id: SelectableId | undefined }
-  | { readonly type: 'columnToggled' | 'closeUpDismissed' | 'escaped' }
+  | { readonly type: 'columnToggled' | 'closeUpDismissed' | 'waitQuestioned' | 'escaped' }
   // Something has happened that the user should see.
   | { readonly type: 'fileOpened' | 'siteRequested' | 'outputExpected' | 'actionStarted' }
   | { readonly type: 'editorOpened' | 'editorClosed' }
-  | { readonly type: 'faultInjected'; readonly hasUnappliedText: boolean }
+  | {
+      readonly type: 'faultInjected';
+      readonly hasUnappliedText: boolean;
+      readonly isLostWorker: boolean;
+    }
   | { readonly type: 'storyOpened' | 'storyMoved' | 'storyReopened' | 'storyEnded' }
   // The cluster on screen.
   | { readonly type: 'clusterOpened' | 'runReplaced' | 'startedOver' | 'crashed' }
@@ -172,6 +176,7 @@ const rules: Rules = {
     isCloseUpDismissed: true,
     recent: sendBack(state.recent, 'closeup'),
   }),
+  waitQuestioned: (state) => show({ ...state, hasCloseUp: true, enlarged: undefined }, 'closeup'),
   escaped: (state) => ({ ...state, enlarged: undefined, selected: undefined }),
 
   fileOpened: (state, _, situation) => showFiles(state, situation),
@@ -184,9 +189,13 @@ const rules: Rules = {
     beforeEditor: { enlarged: state.enlarged },
   }),
   editorClosed: (state) => ({ ...state, ...state.beforeEditor, beforeEditor: undefined }),
-  // A lesson and a phone have no room for the tab.
-  faultInjected: (state, { hasUnappliedText }, situation) =>
-    situation.isInLesson || !situation.isWide ? state : openCloseUpTab(state, hasUnappliedText),
+  faultInjected(state, { hasUnappliedText, isLostWorker }, situation) {
+    // A lesson and a phone have no room for the tab.
+    if (situation.isInLesson || !situation.isWide) return state;
+
+    // The title tells a lost worker, and offers its close-up.
+    return isLostWorker ? withoutCloseUpTab(state) : openCloseUpTab(state, hasUnappliedText);
+  },
   // A story is read in Activity, and has a close-up of its own.
   storyOpened: (state) => show({ ...withoutCloseUpTab(state), enlarged: undefined }, 'activity'),
   // On a phone, a tool may be covering the step.

@@ -1,6 +1,6 @@
 // A machine's box: its name, any abnormal state, its power button, and on a node the runtime that
 // holds its pods. A powered-off machine is dark, and is never removed.
-import { memo } from 'react';
+import { memo, use } from 'react';
 import { ViewportPortal, type Node, type NodeProps } from '@xyflow/react';
 import { Check, Database, Minus, Power } from 'lucide-react';
 import { useShallow } from 'zustand/shallow';
@@ -20,7 +20,7 @@ import { chipProcess, nodeState, type NodeState } from './looks.ts';
 import { machineLook, nodeFactsOf, noPowerText } from './machine-look.ts';
 import { cellsOf } from '../layout/node-layout.ts';
 import type { Box, Column } from '../layout/plan.ts';
-import { useLitAmong } from '../map-context.ts';
+import { TitledWorkerContext, useLitAmong } from '../map-context.ts';
 import { headings, notes } from '../texts.ts';
 import { measure } from '../layout/wrap.ts';
 import { uiLabels } from '../../../labels/ui.ts';
@@ -80,12 +80,17 @@ function MachineBox({ machine, box }: BoxProps) {
       subject === name &&
       (reason === 'boot' || (reason === 'node-heartbeat' && facts?.ready === 'True')),
   );
+  const isInTitle = use(TitledWorkerContext) === name;
   const podsTitle = say(notes.podsOn({ name }));
   const usual = zone === 'default' || zone === '' ? say(uiLabels[`role.${role}`]()) : zone;
-  const status = tag === undefined ? usual : say(tag.text);
+  const whole = tag === undefined ? usual : say(tag.text);
+  // It reaches past the edge that enters the box, but not to the name.
+  const spansEdge =
+    tag?.short !== undefined && measure(whole) + textWidth(titleOf(name, box)) + 48 <= box.w;
+  const status = tag?.short === undefined ? whole : say(tag.short);
   const fitsStatus = measure(status, tag !== undefined) <= box.w / 2 - 32;
   // Above a folded master's marks, the chapters' numbers would cover a word that says nothing new.
-  const hasStatus = fitsStatus && (tag !== undefined || box.isFolded !== true);
+  const hasStatus = fitsStatus && !spansEdge && (tag !== undefined || box.isFolded !== true);
   const stateWord = tag === undefined || !on ? say(uiLabels[`machine.${state}`]()) : say(tag.text);
   const sizes = {
     '--header': `${box.headerHeight}px`,
@@ -130,8 +135,13 @@ function MachineBox({ machine, box }: BoxProps) {
             <b>{titleOf(name, box)}</b>
             {hasStatus && <small data-tone={tag?.tone}>{status}</small>}
           </button>
-          {wait !== undefined && (
-            <OverEdges box={box} machine={name} isBelow={isColumn(box)}>
+          {spansEdge && (
+            <OverEdges box={box} machine={name} place="header">
+              <small className={css.overEdge}>{whole}</small>
+            </OverEdges>
+          )}
+          {wait !== undefined && !isInTitle && (
+            <OverEdges box={box} machine={name} place={isColumn(box) ? 'foot' : 'edge'}>
               <Countdown
                 wait={wait}
                 isBrief={box.w < 140}
@@ -151,7 +161,7 @@ function MachineBox({ machine, box }: BoxProps) {
         </>
       )}
       {isColumn(box) && <Well column={box} hasHeader={box.hasAgents} />}
-      {isColumn(box) && wait === undefined && <Eviction column={box} />}
+      {isColumn(box) && wait === undefined && !isInTitle && <Eviction column={box} />}
       {box.isPlain === true && (
         <p className={css.plainMaster} data-plain-master>
           {say(notes.manages())}
@@ -166,23 +176,25 @@ const skipWidth = 176;
 
 interface OverEdgesProps extends Pick<BoxProps, 'box'> {
   readonly machine: string;
-  /** A node's two countdowns follow each other in one place, where they cover no name. */
-  readonly isBelow?: boolean;
+  /** A node's two countdowns follow each other at its `foot`, where they cover no name. */
+  readonly place?: 'edge' | 'header' | 'foot';
   readonly children: React.ReactNode;
 }
 
 /** A box lies below the edges, which would run through its badge. */
-function OverEdges({ box, machine, isBelow, children }: OverEdgesProps) {
+function OverEdges({ box, machine, place = 'edge', children }: OverEdgesProps) {
   // There is no room above the first row of machines.
   const onEdge = box.y === 0 ? box.h - 6 : box.y - 10;
-  const top = isBelow ? box.y + box.h - 16 : onEdge;
+  const top = { edge: onEdge, header: box.y + box.headerHeight / 2, foot: box.y + box.h - 16 }[
+    place
+  ];
 
   return (
     <ViewportPortal>
       <div
         className={css.badgePlace}
         style={{ left: box.x, top, width: box.w }}
-        data-badge={machine}
+        data-badge={place === 'header' ? undefined : machine}
       >
         {children}
       </div>

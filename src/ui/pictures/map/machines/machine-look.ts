@@ -6,7 +6,7 @@ import { chipProcess, chipProgram, nodeState, processLook, type NodeState } from
 
 const texts = defineTexts('map', {
   noPower: 'powered off',
-  stillReady: 'still Ready',
+  notNoticed: 'off, not noticed',
   notReady: 'NotReady',
   noNode: 'not joined',
   cutOff: 'cut off',
@@ -37,8 +37,14 @@ export const noPowerText = texts.noPower();
 
 export interface MachineLook {
   readonly state: NodeState;
-  /** Describes any abnormal state. A healthy machine has no label. */
-  readonly tag: { readonly text: Sentence; readonly tone: 'bad' | 'warn' | 'quiet' } | undefined;
+  /** Describes any abnormal state. A healthy machine has no label, and a narrow one the `short` one. */
+  readonly tag:
+    | {
+        readonly text: Sentence;
+        readonly short?: Sentence;
+        readonly tone: 'bad' | 'warn' | 'quiet';
+      }
+    | undefined;
 }
 
 export type NodeFacts = Pick<NodeRecord, 'ready' | 'unschedulable' | 'pressure'> & {
@@ -75,7 +81,8 @@ type Tag = MachineLook['tag'];
 function offTag({ role }: MachineRecord, node: NodeFacts | undefined): Tag {
   if (node === undefined) return { text: texts.off(), tone: 'quiet' };
   if (node.ready !== 'True') return { text: texts.notReady(), tone: 'quiet' };
-  return { text: role === 'worker' ? texts.stillReady() : texts.off(), tone: 'quiet' };
+  if (role !== 'worker') return { text: texts.off(), tone: 'quiet' };
+  return { text: texts.notNoticed(), short: texts.off(), tone: 'quiet' };
 }
 
 function faultTag({ skewMs = 0 }: MachineRecord, state: NodeState, isCutOff: boolean): Tag {

@@ -4,7 +4,7 @@ import type { WaitRecord } from '#scene/record/records.ts';
 import { timeLeft } from '../../../i18n/format.ts';
 import { useSay } from '../../../i18n/say.ts';
 import { useLanguage } from '../../../i18n/set-up.ts';
-import { rankScene, machineFacts } from '../../../store/mirror/scene-store.ts';
+import { rankScene, machineFacts, type SceneState } from '../../../store/mirror/scene-store.ts';
 import { minSkipMs, skipWait } from '../../../store/commands/skip-wait.ts';
 import { useLesson, usePage, useRun, useScene } from '../../../store/hooks/use-page.ts';
 import { countdowns, overdue } from '../texts.ts';
@@ -18,10 +18,12 @@ export function subjectOf({ subject }: WaitRecord) {
 }
 
 /** The matching timer that ends first. Of those that end together, the one that matters most. */
-export function useWait(matches: (wait: WaitRecord) => boolean): WaitRecord | undefined {
+export function useWait(
+  matches: (wait: WaitRecord, scene: SceneState) => boolean,
+): WaitRecord | undefined {
   return useScene((scene) => {
     const waits = [...scene.waits.values()]
-      .filter((wait) => matches(wait) && machineFacts(scene).canEnd(wait))
+      .filter((wait) => matches(wait, scene) && machineFacts(scene).canEnd(wait))
       .sort((a, b) => a.untilMs - b.untilMs);
 
     return waits
@@ -34,7 +36,7 @@ export function useWait(matches: (wait: WaitRecord) => boolean): WaitRecord | un
 export const useLeftMs = ({ untilMs }: WaitRecord, stepMs = 1000): number =>
   useRun(({ sceneMs }) => Math.max(0, Math.ceil(Math.round(untilMs - sceneMs) / stepMs) * stepMs));
 
-const skip = defineText('countdown.skip', 'Skip');
+export const skipLabel = defineText('countdown.skip', 'Skip');
 
 /** The player has the same button, also for the keyboard. A lesson has its own way forward. */
 function Skip({ wait }: { readonly wait: WaitRecord }) {
@@ -52,7 +54,7 @@ function Skip({ wait }: { readonly wait: WaitRecord }) {
       onClick={() => skipWait(page, wait.untilMs)}
       data-skip-on-map
     >
-      {say(skip())}
+      {say(skipLabel())}
     </button>
   );
 }
@@ -67,6 +69,16 @@ interface PillProps {
   readonly style?: React.CSSProperties;
 }
 
+/** The time that is left, and the same with what happens then. */
+export function useCountdownWords(wait: WaitRecord) {
+  const say = useSay();
+  const { reason } = wait;
+  const leftMs = useLeftMs(wait);
+  const time = timeLeft(leftMs, useLanguage());
+  const isOverdue = leftMs === 0 && (reason === 'lease' || reason === 'node-heartbeat');
+  return { time, words: say(isOverdue ? overdue[reason]() : countdowns[reason]({ time })) };
+}
+
 export function Countdown({
   wait,
   isBrief = false,
@@ -74,13 +86,7 @@ export function Countdown({
   className = css.countdown,
   style,
 }: PillProps) {
-  const say = useSay();
-  const language = useLanguage();
-  const { reason } = wait;
-  const leftMs = useLeftMs(wait);
-  const time = timeLeft(leftMs, language);
-  const isOverdue = leftMs === 0 && (reason === 'lease' || reason === 'node-heartbeat');
-  const words = say(isOverdue ? overdue[reason]() : countdowns[reason]({ time }));
+  const { time, words } = useCountdownWords(wait);
   return (
     <span className={className} style={style} title={words} data-countdown={wait.reason}>
       {isBrief ? time : words}
