@@ -34,6 +34,7 @@ function count(answersMs: readonly number[], failed = 0, last: Partial<PodRecord
       seconds,
     },
   ]);
+
   return countServingPods(scene.state);
 }
 

@@ -36,9 +36,9 @@ const roomyNameScale = 1.12;
 /** A pod's own padding and border. */
 const edgePadding = 12;
 /** The padding of a pod that barely holds its name and its word. */
-const tightPadding = 11;
-/** Three letters and an ellipsis, which still tell a row's pods apart. */
-const minCutNameWidth = 28;
+const tightPadding = 10;
+/** Two or three letters and an ellipsis, which still tell a row's pods apart. */
+const minCutNameWidth = 26;
 /** To the right of an area's pods, for calls and visitors. */
 export const laneWidth = 9;
 /** For `1/2`, on the card of a pod with several containers. */

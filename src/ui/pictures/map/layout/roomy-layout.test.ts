@@ -30,6 +30,7 @@ function hello(workers: readonly number[], wantedPods = 3) {
     object('Deployment', 'hello', { wantedPods }),
     ...service('hello', 'hello', names),
   ];
+
   return content(machines, rowsOf(pods, objects));
 }
 

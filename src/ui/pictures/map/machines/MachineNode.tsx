@@ -17,7 +17,8 @@ import { Countdown, useWait } from '../motion/Countdown.tsx';
 import { textWidth } from '../layout/geometry.ts';
 import { useMachineLight } from '../light.ts';
 import { chipProcess, nodeState, type NodeState } from './looks.ts';
-import { machineLook, nodeFactsOf, noPowerText } from './machine-look.ts';
+import { machineLook, nodeFactsOf, noPowerText, type MachineLook } from './machine-look.ts';
+import type { MapContent } from '../content/content.ts';
 import { cellsOf } from '../layout/node-layout.ts';
 import type { Box, Column } from '../layout/plan.ts';
 import { TitledWorkerContext, useLitAmong } from '../map-context.ts';
@@ -61,6 +62,27 @@ function titleOf(name: string, box: Box): string {
   );
 }
 
+/** What a machine's header says, and where: in its `plate`, `overEdge` if it reaches past the edge that enters the box, or else as a `badge`. */
+function placeStatus(
+  tag: MachineLook['tag'],
+  usual: string,
+  name: string,
+  box: Box,
+  say: MapContent['say'],
+) {
+  const fits = (text: string) => measure(text, tag !== undefined) <= box.w / 2 - 32;
+  // Above a folded master's marks, the chapters' numbers would cover a word that says nothing new.
+  if (tag === undefined)
+    return { status: usual, place: fits(usual) && !box.isFolded ? 'plate' : undefined } as const;
+
+  const whole = say(tag.text);
+  if (tag.short !== undefined && measure(whole) + textWidth(titleOf(name, box)) + 48 <= box.w)
+    return { status: whole, place: 'overEdge' } as const;
+
+  const status = say(tag.short ?? tag.text);
+  return { status, place: fits(status) ? 'plate' : 'badge' } as const;
+}
+
 function MachineBox({ machine, box }: BoxProps) {
   const say = useSay();
   const { name, role, on, address, zone } = machine;
@@ -83,14 +105,7 @@ function MachineBox({ machine, box }: BoxProps) {
   const isInTitle = use(TitledWorkerContext) === name;
   const podsTitle = say(notes.podsOn({ name }));
   const usual = zone === 'default' || zone === '' ? say(uiLabels[`role.${role}`]()) : zone;
-  const whole = tag === undefined ? usual : say(tag.text);
-  // It reaches past the edge that enters the box, but not to the name.
-  const spansEdge =
-    tag?.short !== undefined && measure(whole) + textWidth(titleOf(name, box)) + 48 <= box.w;
-  const status = tag?.short === undefined ? whole : say(tag.short);
-  const fitsStatus = measure(status, tag !== undefined) <= box.w / 2 - 32;
-  // Above a folded master's marks, the chapters' numbers would cover a word that says nothing new.
-  const hasStatus = fitsStatus && !spansEdge && (tag !== undefined || box.isFolded !== true);
+  const { status, place } = placeStatus(tag, usual, name, box, say);
   const stateWord = tag === undefined || !on ? say(uiLabels[`machine.${state}`]()) : say(tag.text);
   const sizes = {
     '--header': `${box.headerHeight}px`,
@@ -133,11 +148,11 @@ function MachineBox({ machine, box }: BoxProps) {
             )}
           >
             <b>{titleOf(name, box)}</b>
-            {hasStatus && <small data-tone={tag?.tone}>{status}</small>}
+            {place === 'plate' && <small data-tone={tag?.tone}>{status}</small>}
           </button>
-          {spansEdge && (
+          {place === 'overEdge' && (
             <OverEdges box={box} machine={name} place="header">
-              <small className={css.overEdge}>{whole}</small>
+              <small className={css.overEdge}>{status}</small>
             </OverEdges>
           )}
           {wait !== undefined && !isInTitle && (
@@ -150,9 +165,9 @@ function MachineBox({ machine, box }: BoxProps) {
               />
             </OverEdges>
           )}
-          {wait === undefined && tag !== undefined && !fitsStatus && (
+          {wait === undefined && place === 'badge' && (
             <OverEdges box={box} machine={name}>
-              <span className={css.badge} data-tone={tag.tone} title={status}>
+              <span className={css.badge} data-tone={tag?.tone} title={status}>
                 {status}
               </span>
             </OverEdges>
