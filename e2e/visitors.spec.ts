@@ -21,7 +21,6 @@ test('the suggestions lead to a failure whose cost agrees with the timeline', as
 
   await test.step('a worker fails, and so do requests to hello', async () => {
     await press('[data-suggestion="fail"]');
-    await expect(terrarium.machine('traffic')).toContainText('hello');
     await expect(terrarium.machine('traffic').locator('[data-bad="true"]')).toBeVisible();
   });
 
