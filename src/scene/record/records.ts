@@ -2,7 +2,7 @@
 // only, and they are all that the page reads.
 import type { Entrance } from '#actions/kinds/traffic.ts';
 import type { FaultRule } from '#kernel/world.ts';
-import type { TrafficClass } from '#kernel/host.ts';
+import type { PathHop, TrafficClass } from '#kernel/host.ts';
 import type { FolderUser } from '#programs/node/kubelet/events.ts';
 import type { Wait } from '#wire/waits.ts';
 
@@ -205,6 +205,7 @@ export interface ConnectionRecord extends Pick<WireRecord, 'from' | 'to'> {
   readonly source: string;
   readonly remote: string;
   readonly target: string;
+  readonly path: readonly PathHop[];
   readonly sinceMs: number;
   /** Since when the client has waited for an answer, if the server can't be reached. */
   readonly stuckSinceMs: number | undefined;

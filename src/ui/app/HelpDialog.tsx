@@ -37,7 +37,7 @@ const looks = [
   'red',
   'amber',
   'dotted',
-  'service',
+  'service', 'kept',
 ] as const;
 
 export function HelpDialog() {

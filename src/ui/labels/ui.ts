@@ -255,6 +255,7 @@ export const uiLabels = defineTexts('ui:', {
   'help.mark.amber': 'Amber pill or ring: a countdown',
   'help.mark.dotted': 'Dotted edge: a broken connection',
   'help.mark.service': 'A colored line: a Service, with a branch to each ready endpoint',
+  'help.mark.kept': 'A thick line between two dots: a connection that a client keeps open',
   'help.mark.owner':
     'Filled with its workload’s color: a Ready pod. An old revision is paler, with a square corner',
   'help.search': 'Find anything',

@@ -27,7 +27,8 @@ export interface Call {
 const destinationOf = (dialed: string, path: readonly PathHop[]): Address =>
   parseAddress(path.findLast((hop) => hop.backend !== undefined)?.backend ?? dialed);
 
-function callAlong(event: EventId, from: Place, dialed: string, path: readonly PathHop[]) {
+/** A call that dialed this address, and took this path. */
+export function callAlong(event: EventId, from: Place, dialed: string, path: readonly PathHop[]) {
   const rule = path.find((hop) => hop.rule !== undefined)?.rule;
   return {
     event,

@@ -84,9 +84,9 @@ export class ConnectionReducer {
       const stuckSinceMs = open.fault && open.askedMs;
       if (!open.isAnswered || !isKept || (shown && shown.stuckSinceMs === stuckSinceMs)) continue;
 
-      const { connection, from, to, source, remote, target } = opened;
+      const { connection, from, to, source, remote, target, path } = opened;
       const id = `connection:${connection}`;
-      const ends = { from, to, source, remote, target };
+      const ends = { from, to, source, remote, target, path };
       open.shown = { table: 'connection', id, ...ends, sinceMs, stuckSinceMs };
       context.put(open.shown);
     }

@@ -28,7 +28,7 @@ export class PodRequestsReducer {
   /** The pods whose tallies are ahead of their records, longest first. */
   private readonly unwritten = new Set<string>();
   /** The open connections to pods, with their number of unanswered requests. */
-  private readonly connections = new Map<number, { readonly pod: string; pending: number }>();
+  private readonly connections = new Map<number, { readonly pod: string; pending: number; stream: number }>();
   private writtenMs = -Infinity;
 
   /** `podAt` finds the id of the pod's record that has an IP address. */
@@ -39,7 +39,7 @@ export class PodRequestsReducer {
     switch (event.type) {
       case 'net.opened': {
         const pod = event.family === 'data' && this.podAt(parseAddress(event.target).host);
-        if (pod) remember(this.connections, event.connection, { pod, pending: 0 });
+        if (pod) remember(this.connections, event.connection, { pod, pending: 0, stream: 0 });
         return;
       }
       case 'net.failed': {
@@ -63,7 +63,12 @@ export class PodRequestsReducer {
   private seeFrame(id: number, frame: HttpFrame | undefined, atMs: number): void {
     const connection = this.connections.get(id);
     if (connection === undefined) return;
-    if (frame?.kind === 'request') connection.pending++;
+    // TCP sends a request again and again if its pod is out of reach.
+    if (frame?.kind === 'request' && frame.stream > connection.stream) {
+      connection.stream = frame.stream;
+      connection.pending++;
+    }
+
     if (frame?.kind !== 'response' || connection.pending === 0) return;
 
     const hasFailed = frame.response.status >= 500;

@@ -7,6 +7,7 @@ import { useSay } from '../../../i18n/say.ts';
 import { useFocus, usePage } from '../../../store/hooks/use-page.ts';
 import type { MapContent } from '../content/content.ts';
 import { Dots } from '../motion/Dots.tsx';
+import { KeptConnections } from '../motion/KeptConnections.tsx';
 import { bottom, clamp, styleOf } from '../layout/geometry.ts';
 import { markerHeight } from '../layout/layout.ts';
 import { useLayout } from '../map-context.ts';
@@ -109,6 +110,7 @@ export function RowWindow({ content, isQuiet }: WindowProps) {
         </div>
       </div>
       <TrayView scrollY={scrollY} />
+      <KeptConnections scrollY={scrollY} />
       <Dots scrollY={scrollY} />
       <Tokens scrollY={scrollY} />
       {slot && <Reserved y={slot.y - scrollY} />}
