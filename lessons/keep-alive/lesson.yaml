@@ -18,16 +18,19 @@ steps:
     picture: machines
     draws: workers
     lit: [Deployment/proxy, Deployment/api, Service/api]
+    opens: [Deployment/api]
     problems: false
     ask: {options: [all, later, one], answer: one, shown-by: scale}
   - id: scale
     lit: [Deployment/proxy, Deployment/api, Service/api]
+    opens: [Deployment/api]
     problems: false
     checks:
       - {id: four, ready: {deployment: api, count: 4}, for: 8s}
     solution: [{run: kubectl scale deployment api --replicas=4}, {wait: 40s}]
   - id: restart
     lit: [Deployment/proxy, Deployment/api, Service/api]
+    opens: [Deployment/api]
     problems: false
     checks:
       - {id: new, repaired: {selector: app=proxy}, for: 10s}
@@ -36,6 +39,7 @@ steps:
     solution: [{run: kubectl rollout restart deployment proxy}, {wait: 40s}]
   - id: now-you
     lit: [Deployment/proxy, Deployment/api, Service/api]
+    opens: [Deployment/api]
     manifest: config.yaml
     checks:
       - id: even

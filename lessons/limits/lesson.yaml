@@ -64,7 +64,7 @@ steps:
           - run: kubectl set resources deployment hungry --limits=memory=300MB
         when: {printed: ['quantities must match', 'unable to parse quantity']}
   - id: throttle
-    picture: inside
+    picture: machines
     lit: [Pod/busy]
     manifest: busy.yaml
     marks: ['limits:']

@@ -76,6 +76,10 @@ steps:
     checks:
       - {id: open, printed: {text: [200 OK, Welcome to nginx], by: blog}}
       - {id: closed, printed: {text: [exit code 28, timed out], by: blog}, while: open}
+      - id: fixed
+        try:
+          run: kubectl exec deploy/blog -- curl -sSI -m 3 pay
+          exit: 28
     hints:
       - {after: 60s, id: h1}
     demo:
@@ -96,6 +100,14 @@ steps:
       - wait: 2s
       - run: kubectl exec deploy/blog -- curl -sI -m 3 pay
       - wait: 10s
+    wrong:
+      # The timeout comes from before the policy.
+      - stays-red: fixed
+        do:
+          - run: kubectl exec deploy/blog -- curl -sI -m 3 pay
+          - apply: peers.yaml
+          - wait: 2s
+          - run: kubectl exec deploy/blog -- curl -sI -m 3 pay
   - id: now-you
     lit: [Deployment/audit, Deployment/pay, NetworkPolicy/*]
     checks:

@@ -14,6 +14,7 @@ import { styleOf, type Rect } from '../layout/geometry.ts';
 import { useIsOnWay } from '../light.ts';
 import { useElementLight } from '../map-context.ts';
 import type { PodMark } from '../layout/plan.ts';
+import { CardRequests } from './CardRequests.tsx';
 import { RoomyFace } from './RoomyFace.tsx';
 import { Texts } from './Texts.tsx';
 import { headings, notes, podWords } from '../texts.ts';
@@ -98,6 +99,7 @@ export const Pod = memo(function Pod(props: PodProps) {
 function Face({
   pod,
   hasRoomForSign,
+  w,
   h,
   form,
   name,
@@ -114,6 +116,8 @@ function Face({
   if (form === 'plain') return hasSign && look === 'failing' && <b aria-hidden="true">!</b>;
   if (form === 'waiting') return <b>{name}</b>;
 
+  const hasOnlyStatus =
+    form === 'card' && look === 'ready' && !timer && texts?.length === 1 && texts[0]?.isStatus;
   const countdown = timer && (
     <PodTimer pods={[pod]} isBrief={!timer.hasWords} className={css.cardTimer} />
   );
@@ -135,6 +139,7 @@ function Face({
         {sign}
       </span>
       {texts && <Texts texts={texts} />}
+      {hasOnlyStatus && <CardRequests pod={pod} w={w} />}
       {timer?.isBelow === true && countdown}
     </>
   );
