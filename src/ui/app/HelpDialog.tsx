@@ -37,7 +37,8 @@ const looks = [
   'red',
   'amber',
   'dotted',
-  'service', 'kept',
+  'service',
+  'kept',
 ] as const;
 
 export function HelpDialog() {

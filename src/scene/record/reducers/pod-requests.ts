@@ -28,7 +28,10 @@ export class PodRequestsReducer {
   /** The pods whose tallies are ahead of their records, longest first. */
   private readonly unwritten = new Set<string>();
   /** The open connections to pods, with their number of unanswered requests. */
-  private readonly connections = new Map<number, { readonly pod: string; pending: number; stream: number }>();
+  private readonly connections = new Map<
+    number,
+    { readonly pod: string; pending: number; stream: number }
+  >();
   private writtenMs = -Infinity;
 
   /** `podAt` finds the id of the pod's record that has an IP address. */
