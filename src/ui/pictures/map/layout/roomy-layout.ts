@@ -8,8 +8,8 @@ import type { PodMark } from './plan.ts';
 
 /** From the tallest. The last has no room for the containers. */
 export const roomyHeights = [96, 80, 64, 44] as const;
-/** Holds an address beside a count. */
-const minWidth = 160;
+/** Holds an address beside a small count. */
+const minWidth = 144;
 const maxWidth = 260;
 const maxTiers = 3;
 const gap = 6;

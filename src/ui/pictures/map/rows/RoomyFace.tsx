@@ -17,6 +17,8 @@ const padding = 18;
 /** Between two texts on one line. */
 const gap = 6;
 const chipPadding = 14;
+/** From this height, a count that has no room beside the address goes below it. */
+const stackingHeight = 80;
 const timerWidths = { words: 104, time: 42 };
 
 interface FaceProps {
@@ -43,7 +45,12 @@ export function RoomyFace({ pod, name, w, h }: FaceProps) {
         {Sign && <Sign size={13} strokeWidth={3} aria-hidden="true" />}
       </span>
       {h > (roomyHeights.at(-1) ?? 0) && <Containers pod={pod} room={room} />}
-      <LastLine pod={pod} room={room} word={isBeside ? undefined : word} />
+      <LastLine
+        pod={pod}
+        room={room}
+        word={isBeside ? undefined : word}
+        mayStack={h >= stackingHeight}
+      />
     </>
   );
 }
@@ -84,10 +91,11 @@ interface LineProps {
   readonly room: number;
   /** A word that has no room beside the name. */
   readonly word: string | undefined;
+  readonly mayStack: boolean;
 }
 
 /** A status takes the place of the address, and a countdown that of the requests. */
-function LastLine({ pod, room, word }: LineProps) {
+function LastLine({ pod, room, word, mayStack }: LineProps) {
   const say = useSay();
   const requests = useScene((scene) => scene.requests.get(requestsIdOf(pod.id)));
   const subject = `${pod.namespace}/${pod.name}`;
@@ -102,10 +110,10 @@ function LastLine({ pod, room, word }: LineProps) {
   const outcome = requests?.isFailing ? 'failed' : 'answered';
   const count = requests && say(podRequests[outcome]({ count: requests[outcome] }));
   // The estimate is generous by about the gap.
-  const fitsBoth = count === undefined || measure(count) <= rest + gap;
+  const fitsBoth = count === undefined || mayStack || measure(count) <= rest + gap;
 
   return (
-    <span className={css.line}>
+    <span className={css.line} data-may-stack={mayStack && !wait}>
       {status === undefined ? (
         <span data-fact="address">{(fitsBoth || wait) && pod.ip}</span>
       ) : (
