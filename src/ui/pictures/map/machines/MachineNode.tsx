@@ -76,7 +76,7 @@ function placeStatus(
     return { status: usual, place: fits(usual) && !box.isFolded ? 'plate' : undefined } as const;
 
   const whole = say(tag.text);
-  if (tag.short !== undefined && measure(whole) + textWidth(titleOf(name, box)) + 48 <= box.w)
+  if (tag.short !== undefined && measure(whole) + textWidth(titleOf(name, box)) + 40 <= box.w)
     return { status: whole, place: 'overEdge' } as const;
 
   const status = say(tag.short ?? tag.text);
