@@ -233,8 +233,8 @@ test('3 power off a worker, scale up, skip to the eviction, and power it on @eve
 
   const elsewhere = terrarium
     .pods('ready', 'default/hello-')
-    .and(page.locator(':not([data-node="w2-k8s"])'));
-  await expect(terrarium.machine('w2-k8s')).toHaveAttribute('data-state', 'off');
+    .and(page.locator(':not([data-node="w1-k8s"])'));
+  await expect(terrarium.machine('w1-k8s')).toHaveAttribute('data-state', 'off');
   await visit.skipUntil(async () => (await elsewhere.count()) === 5);
   await visit.look('evicted');
 
