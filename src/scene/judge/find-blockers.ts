@@ -20,7 +20,7 @@ import type { Attempt } from './effects/attempts.ts';
 import { effectsOf, endpointChange, machinesNamedBy, type Effect } from './effects/effect.ts';
 import { isRollingOut, reconciledKinds } from './attribution/work.ts';
 import { factsOf } from '../model/facts/facts.ts';
-import { currentPodsOf } from '../model/apps/cards.ts';
+import { currentPodsOf } from '../model/facts/workload-state.ts';
 import { append } from '#lib/collections.ts';
 import { valueAt } from '#lib/value-at.ts';
 

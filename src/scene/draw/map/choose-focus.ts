@@ -1,7 +1,8 @@
 // Chooses the focus for an input, from what it wrote, and for a problem, from what it points at.
 import type { ApiObject } from '#api/meta/object.ts';
 import { appliesTo } from '#api/networking/policy-rules.ts';
-import { autoscalersOf, healthOf, usesOf } from '../../model/apps/cards.ts';
+import { autoscalersOf, usesOf } from '../../model/apps/cards.ts';
+import { workloadState } from '../../model/facts/workload-state.ts';
 import type { Problem } from '../../judge/diagnosis/problem.ts';
 import { sameData } from '../../record/diff.ts';
 import { sidesOf } from '../../record/network-rules.ts';
@@ -61,7 +62,7 @@ function open(app: Application, refs: readonly Ref[]): Pick<ChosenFocus, 'subjec
   const rows = [...new Set(workloads.map(rowIdOf))];
   if (rows.length === 1) return { subject: rows, rows };
 
-  const failing = workloads.find((each) => /^fail/.test(healthOf(app, each).health));
+  const failing = workloads.find((each) => /^fail/.test(workloadState(app, each).health));
   return { subject: failing === undefined ? [] : [rowIdOf(failing)], rows };
 }
 

@@ -18,7 +18,7 @@ import { requestsText } from './pod.ts';
 import { chips, fanTable, limitSpokes } from './blocks.ts';
 import { imageLabel, podBox } from './boxes.ts';
 import { common } from './texts.ts';
-import { revisionOf } from '../../model/apps/cards.ts';
+import { revisionOf } from '../../model/facts/workload-state.ts';
 import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('overview.object', {

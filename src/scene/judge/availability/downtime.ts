@@ -8,7 +8,7 @@ import type { Snapshot } from '../../model/snapshot.ts';
 import type { Interval } from './timeline.ts';
 import type { TimelineRecorder } from './recorder.ts';
 import { edgesOf, timesOf } from './spans.ts';
-import { isUnserved } from '../../model/facts/workload.ts';
+import { workloadState } from '../../model/facts/workload-state.ts';
 
 export interface DowntimeSources {
   readonly timeline: TimelineRecorder;
@@ -17,7 +17,9 @@ export interface DowntimeSources {
 
 function isServedByFacts(workload: Ref, moment: Snapshot): boolean {
   const app = moment.application();
-  return app.workloads.some((each) => each.ref === workload && !isUnserved(app, each));
+  return app.workloads.some(
+    (each) => each.ref === workload && !workloadState(app, each).isUnserved,
+  );
 }
 
 /** The first outage that began within `period`, up to `now`. */

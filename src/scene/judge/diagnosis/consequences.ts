@@ -1,9 +1,8 @@
 // Traces a cause from the workloads that it stops, through their Services, to their callers.
 import { defineTexts, type Sentence } from '#text/text.ts';
 import { isReady, type Application, type Workload } from '../../model/application.ts';
-import { healthOf } from '../../model/apps/cards.ts';
+import { workloadState } from '../../model/facts/workload-state.ts';
 import type { Ref } from '../../model/catalog.ts';
-import { workloadFacts } from '../../model/facts/workload.ts';
 import { listOf } from '../../record/names.ts';
 
 const texts = defineTexts('consequence', {
@@ -44,9 +43,9 @@ export function findDeadServices(app: Application, refs: readonly Ref[]) {
 
 /** Whether a workload's old pods serve, while some of its new ones aren't ready. */
 function isRollingOut(app: Application, workload: Workload): boolean {
-  const { health, ready } = healthOf(app, workload);
+  const { health, settled, serving } = workloadState(app, workload);
   const isChanging = health === 'updating' || health === 'failing';
-  return isChanging && workload.kind !== 'Job' && workloadFacts(app, workload).serving > ready;
+  return isChanging && workload.kind !== 'Job' && serving > settled;
 }
 
 /** The effects of broken objects on the rest of the application. The first ref is the cause. */

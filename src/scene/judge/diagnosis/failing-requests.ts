@@ -4,9 +4,8 @@
 import { joinSentences } from '#text/formats.ts';
 import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
-import { healthOf } from '../../model/apps/cards.ts';
+import { recordOf, workloadState } from '../../model/facts/workload-state.ts';
 import { factsOf } from '../../model/facts/facts.ts';
-import { isUnserved, recordOf } from '../../model/facts/workload.ts';
 import { affectsLink } from '../../record/network-rules.ts';
 import { sumOf } from '../../record/request-counts.ts';
 import { keyOfPlace, nodeOfPlace, objectOfPlace, unknownPlace } from '../../record/stop-places.ts';
@@ -142,7 +141,8 @@ function describeGuess(app: Application, { caller, service }: Stop): Sentence | 
 
 /** A request may fail before its first call. If its Service has no serving pod, that is reason enough. */
 function stopAtEntrance(app: Application, { service }: VisitedApp): Stop | undefined {
-  if (!service || !app.selectedBy(service).every((each) => isUnserved(app, each))) return undefined;
+  if (!service || !app.selectedBy(service).every((each) => workloadState(app, each).isUnserved))
+    return undefined;
 
   return {
     place: { kind: 'service', ref: service.ref },
@@ -201,7 +201,7 @@ function explainFailures(
   const listed = problems.find(
     (each) => isSymptom(each) && (service ? each.object === service.ref : isClusterProblem(each)),
   );
-  const isStarting = (each: Workload) => healthOf(app, each).health === 'starting';
+  const isStarting = (each: Workload) => workloadState(app, each).health === 'starting';
   if (causes.every(({ level }) => level === 'note') && !listed)
     if (stop && workloadsAt(app, stop).some(isStarting)) return undefined;
 

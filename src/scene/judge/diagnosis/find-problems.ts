@@ -18,7 +18,7 @@ import { quoteComponent } from './component-errors.ts';
 import { quoteObjects } from './object-errors.ts';
 import { describeOutages } from '../../model/infrastructure.ts';
 import type { Application } from '../../model/application.ts';
-import { healthOf } from '../../model/apps/cards.ts';
+import { workloadState } from '../../model/facts/workload-state.ts';
 import { parseRef, type Ref } from '../../model/catalog.ts';
 import { rankApplication } from '../../model/subject.ts';
 import {
@@ -214,7 +214,7 @@ interface Found extends Finding {
 /** Whether the object is a workload whose pods are all ready, and have never been restarted. */
 function isWorking(app: Application, { ref }: Finding['about']): boolean {
   const workload = app.workloads.find((each) => each.ref === ref);
-  if (workload === undefined || healthOf(app, workload).health !== 'ready') return false;
+  if (workload === undefined || workloadState(app, workload).health !== 'ready') return false;
 
   const statuses = workload.pods.flatMap(({ object }) => object.status?.containerStatuses ?? []);
   return statuses.length > 0 && statuses.every(({ restartCount }) => restartCount === 0);

@@ -2,7 +2,7 @@
 // rule finds anything, it says what was measured, because a problem may exist that no rule knows.
 import { defineText, defineTexts, type Sentence } from '#text/text.ts';
 import { isAlive, isLasting, isOwn, isReady, type Application } from '../../model/application.ts';
-import { healthOf, progressOf } from '../../model/apps/cards.ts';
+import { workloadState } from '../../model/facts/workload-state.ts';
 import { parseRef } from '../../model/catalog.ts';
 import { rankApplication } from '../../model/subject.ts';
 import { nameSome } from './consequences.ts';
@@ -15,7 +15,7 @@ import { findEmptyEtcd } from './cluster-rules/etcd-started-empty.ts';
 import { describeFailures, isStillResponding, measureAnswers, recentStatus } from './visitors.ts';
 import { visitedApps, type Answered } from './visitors.ts';
 import { factsOf, type Facts } from '../../model/facts/facts.ts';
-import { describeUnserved, usersWorkloads, workloadFacts } from '../../model/facts/workload.ts';
+import { describeUnserved, usersWorkloads } from '../../model/facts/workload.ts';
 import { sumOf } from '../../record/request-counts.ts';
 import { sameJson } from '#lib/equality.ts';
 import { isReady as hasReadyCondition } from '#api/core/pod-state.ts';
@@ -95,21 +95,17 @@ function findUnsettledWorkload(app: Application): Sentence | undefined {
   const workloads = app.workloads.toSorted(rankApplication(app).compare);
   for (const workload of workloads) {
     const { name } = workload;
-    const { health, ready, wanted } = healthOf(app, workload);
+    const { health, settled: ready, serving, wanted, rollout } = workloadState(app, workload);
     if (health === 'starting' || health === 'updating' || health === 'failing') {
       if (workload.object.metadata.deletionTimestamp !== undefined) return texts.stopping({ name });
       if (ready >= wanted) return texts.changing({ name });
 
-      const progress = progressOf(app, workload);
-      const allReady = workload.pods.filter(isReady).length;
-      const hasOldPods = allReady > progress.ready && workload.kind !== 'Job';
-      return hasOldPods && progress.ready < progress.wanted
-        ? texts.updating({ name, ...progress })
+      return rollout && rollout.ready < rollout.wanted
+        ? texts.updating({ name, ...rollout })
         : texts.starting({ name, ready, wanted });
     }
 
-    if (health === 'impaired')
-      return texts.starting({ name, ready: workloadFacts(app, workload).serving, wanted });
+    if (health === 'impaired') return texts.starting({ name, ready: serving, wanted });
 
     const probe = isOwn(workload) ? findOpenProbe(app, workload) : undefined;
     if (probe !== undefined)
@@ -244,7 +240,7 @@ export function evaluateHealth(
   const measured = describeTraffic(app);
   const { answered, sentence: traffic } = measured;
   const own = usersWorkloads(app);
-  const count = sumOf(own, (each) => workloadFacts(app, each).running);
+  const count = sumOf(own, (each) => workloadState(app, each).running);
   const stillWorks: Sentence[] = [];
   if (count > 0) stillWorks.push(texts.podsRun({ count }));
   if (traffic !== undefined && answered === 'all') stillWorks.push(traffic);
@@ -253,7 +249,7 @@ export function evaluateHealth(
   const facts = { changes, answered, stillWorks };
 
   if (first !== undefined) {
-    const servesNothing = own.every((each) => workloadFacts(app, each).serving === 0);
+    const servesNothing = own.every((each) => workloadState(app, each).serving === 0);
     const isStopped = first.level === 'broken' && own.some(isLasting) && servesNothing;
     const isBlocked = changes === 'fail' && first.level === 'broken';
     const state = isBlocked || isStopped || answered === 'none' ? 'down' : 'degraded';

@@ -2,7 +2,7 @@
 import { defineTexts } from '#text/text.ts';
 import { isOwn, type Application } from '../../model/application.ts';
 import type { Ref } from '../../model/catalog.ts';
-import { isUnserved } from '../../model/facts/workload.ts';
+import { workloadState } from '../../model/facts/workload-state.ts';
 
 const texts = defineTexts('consequence', {
   noAnswer: 'kubectl can’t get or change objects',
@@ -31,7 +31,9 @@ export const systemWorkloads = ({ workloads }: Application): readonly Ref[] =>
 
 /** The user's workloads that serve nothing, and can't recover while the control plane is down. */
 export const heldUpWorkloads = (app: Application): readonly Ref[] =>
-  app.workloads.filter((each) => isOwn(each) && isUnserved(app, each)).map(({ ref }) => ref);
+  app.workloads
+    .filter((each) => isOwn(each) && workloadState(app, each).isUnserved)
+    .map(({ ref }) => ref);
 
 /** The parts of a finding that apply when the cluster can't accept writes. */
 export const withoutWrites = (app: Application) => ({

@@ -5,7 +5,7 @@ import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '#api/genera
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { sameJson } from '#lib/equality.ts';
-import { revisionOf } from '../../model/apps/cards.ts';
+import { revisionOf } from '../../model/facts/workload-state.ts';
 import { sumOf } from '../../record/request-counts.ts';
 import { isReady, type Application, type Workload } from '../../model/application.ts';
 import type { Entry } from '../../model/catalog.ts';

@@ -1,34 +1,34 @@
 // A workload as a card: its pods by version, its health, the objects that it uses and the policies
 // around it.
 import { nextTime, parseSchedule } from '#api/batch/cron-schedule.ts';
-import type { Deployment, StatefulSet } from '#api/generated/apps-v1.ts';
 import type { HorizontalPodAutoscaler } from '#api/generated/autoscaling-v2.ts';
 import type { CronJob, Job } from '#api/generated/batch-v1.ts';
 import type { PersistentVolumeClaim, Pod, PodSpec } from '#api/generated/core-v1.ts';
 import type { NetworkPolicyPeer } from '#api/generated/networking-v1.ts';
 import type { Direction } from '#api/networking/policy-rules.ts';
-import { isConditionTrue } from '#api/meta/conditions.ts';
 import { formatLabelSelector, matchesLabelSelector } from '#api/meta/labels.ts';
 import { limitsOf, policiesOf } from '../causes/policy-check.ts';
 import { shortMachine, shortImage } from '../../record/names.ts';
 import {
   containersOf,
   createdMs,
-  hasEnded,
-  isAlive,
   isReady,
   type Application,
   type Workload,
-  wantedOf,
   isLasting,
 } from '../application.ts';
 import { parseRef, type Entry, type Ref } from '../catalog.ts';
 import { dataChipOf } from './database-storage.ts';
-import type { Card, Chip, Drawn, PolicyBoundary, JobHealth, PodMark, PodSet } from './graph.ts';
+import type { Card, Chip, Drawn, PolicyBoundary, PodMark, PodSet } from './graph.ts';
 import { referencesOf, type Reference } from '../relations.ts';
 import { podVerdict } from '../facts/verdicts.ts';
-import { recordOf, workloadFacts } from '../facts/workload.ts';
-import { append } from '#lib/collections.ts';
+import {
+  jobHealth,
+  recordOf,
+  versionsOf,
+  workloadState,
+  type Version,
+} from '../facts/workload-state.ts';
 import { valueAt } from '#lib/value-at.ts';
 
 const maxListedPods = 48;
@@ -52,41 +52,6 @@ export function imagesOf(spec: PodSpec | undefined): string {
   );
 
   return others.length === 0 ? first : `${first} +${others.length}`;
-}
-
-interface Version {
-  readonly owner: Entry | undefined;
-  readonly isCurrent: boolean;
-  readonly pods: readonly Entry<Pod>[];
-}
-
-/** A ReplicaSet's revision number, or 0 if it has none. */
-export const revisionOf = ({ object }: Entry): number =>
-  Number(object.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
-
-/** Oldest first. The current version is listed even if it has no pods. */
-function versionsOf({ catalog }: Application, workload: Workload): readonly Version[] {
-  if (workload.kind === 'Deployment') {
-    const sets = catalog
-      .ownedBy(workload, 'ReplicaSet')
-      .toSorted((a, b) => revisionOf(a) - revisionOf(b));
-    const podsOf = ({ uid }: Entry) =>
-      workload.pods.filter(({ object }) => object.metadata.ownerReferences?.[0]?.uid === uid);
-
-    return sets.map((owner) => ({ owner, isCurrent: owner === sets.at(-1), pods: podsOf(owner) }));
-  }
-
-  const byHash = new Map<string, Entry<Pod>[]>();
-  for (const pod of workload.pods)
-    append(byHash, pod.object.metadata.labels?.['controller-revision-hash'] ?? '', pod);
-  const hashOfNewest =
-    workload.pods.at(-1)?.object.metadata.labels?.['controller-revision-hash'] ?? '';
-  const current = (workload.object as StatefulSet).status?.updateRevision ?? hashOfNewest;
-  const others = [...byHash]
-    .filter(([hash]) => hash !== current)
-    .map(([, pods]) => ({ owner: undefined, isCurrent: false, pods }));
-
-  return [...others, { owner: undefined, isCurrent: true, pods: byHash.get(current) ?? [] }];
 }
 
 function setsOf(
@@ -119,77 +84,6 @@ function setsOf(
       planned: 0,
     };
   });
-}
-
-function jobHealth({ spec, status }: Job): JobHealth {
-  if (isConditionTrue(status?.conditions, 'Complete')) return 'done';
-  if (isConditionTrue(status?.conditions, 'Failed')) return 'failed';
-  return spec?.suspend === true ? 'suspended' : 'running';
-}
-
-/** Whether the update strategy keeps this pod on its old version. */
-function isHeldBack({ object }: Workload, pod: Entry<Pod>): boolean {
-  const { type, rollingUpdate } = (object as StatefulSet).spec?.updateStrategy ?? {};
-  return (
-    type === 'OnDelete' || Number(pod.name.split('-').at(-1)) < (rollingUpdate?.partition ?? 0)
-  );
-}
-
-/** A workload's health, with the numbers of ready and desired pods. */
-export function healthOf(
-  app: Application,
-  workload: Workload,
-): Pick<Card, 'health' | 'ready' | 'wanted'> {
-  const { kind, object, pods } = workload;
-  const wanted = wantedOf(workload);
-  const isFailing = pods.some(
-    (pod) => (kind === 'Pod' || !hasEnded(pod)) && podVerdict(recordOf(app, pod)) === 'failing',
-  );
-  if (kind === 'CronJob')
-    return {
-      health: (object as CronJob).spec?.suspend === true ? 'suspended' : 'scheduled',
-      ready: 0,
-      wanted: 0,
-    };
-  if (kind === 'Job')
-    return {
-      health: isFailing ? 'failing' : jobHealth(object as Job),
-      ready: (object as Job).status?.succeeded ?? 0,
-      wanted,
-    };
-  if (kind === 'Pod' && (object as Pod).status?.phase === 'Succeeded')
-    return { health: 'done', ready: 1, wanted };
-  if (kind === 'Pod' && (object as Pod).status?.phase === 'Failed')
-    return { health: 'failed', ready: 0, wanted };
-
-  const versions = versionsOf(app, workload);
-  const outdated = versions.flatMap(({ isCurrent, pods }) =>
-    isCurrent ? [] : pods.filter((pod) => !isHeldBack(workload, pod)),
-  );
-  const ready =
-    versions.flatMap((version) => version.pods).filter(isReady).length -
-    outdated.filter(isReady).length;
-  const { generation = 0 } = object.metadata;
-  const isSeen =
-    kind === 'Pod' || ((object as Deployment).status?.observedGeneration ?? 0) >= generation;
-  if (isFailing) return { health: 'failing', ready, wanted };
-  if (outdated.some(isAlive)) return { health: 'updating', ready, wanted };
-  if (!isSeen || ready < wanted) return { health: 'starting', ready, wanted };
-  if (wanted === 0) return { health: 'stopped', ready, wanted };
-
-  const isImpaired = isLasting(workload) && workloadFacts(app, workload).serving < wanted;
-  return { health: isImpaired ? 'impaired' : 'ready', ready, wanted };
-}
-
-/** The pods of a workload's current version. */
-export const currentPodsOf = (app: Application, workload: Workload): readonly Entry<Pod>[] =>
-  versionsOf(app, workload).at(-1)?.pods ?? [];
-
-/** How many pods of the current version are ready, out of those that the update will replace. */
-export function progressOf(app: Application, workload: Workload): Pick<Card, 'ready' | 'wanted'> {
-  const current = currentPodsOf(app, workload);
-  const kept = workload.pods.filter((pod) => !current.includes(pod) && isHeldBack(workload, pod));
-  return { ready: current.filter(isReady).length, wanted: wantedOf(workload) - kept.length };
 }
 
 /** The HorizontalPodAutoscalers that scale a workload. */
@@ -366,26 +260,21 @@ function minutesToNextRun({ nowMs }: Application, cronJob: CronJob): number | un
   return dueMs === undefined ? undefined : Math.ceil((dueMs - nowMs) / 60_000);
 }
 
-/** A card doesn't count the pods that are only reported to be Ready. */
-function cardHealthOf(app: Application, workload: Workload): ReturnType<typeof healthOf> {
-  const health = healthOf(app, workload);
-  if (!isLasting(workload)) return health;
-
-  return { ...health, ready: Math.min(health.ready, workloadFacts(app, workload).serving) };
-}
-
 /** The data of a workload's card in the picture. */
 export function cardOf(app: Application, workload: Workload): Card {
-  const health = cardHealthOf(app, workload);
+  const { health, wanted, settled, serving } = workloadState(app, workload);
   const isCronJob = workload.kind === 'CronJob';
-  const most = autoscalersOf(app, workload.ref)[0]?.object.spec?.maxReplicas ?? health.wanted;
+  const most = autoscalersOf(app, workload.ref)[0]?.object.spec?.maxReplicas ?? wanted;
   const jobs = isCronJob
     ? app.catalog.ownedBy(workload, 'Job').toSorted((a, b) => createdMs(a) - createdMs(b))
     : [];
 
   return {
     ...drawn(workload),
-    ...health,
+    health,
+    wanted,
+    // A card doesn't count the pods that are only reported to be Ready.
+    ready: isLasting(workload) ? Math.min(settled, serving) : settled,
     shape: 'card',
     // Leave room for a rolling update's default surge of 25%.
     places: workload.kind === 'Deployment' ? most + Math.ceil(most / 4) : most,

@@ -1,5 +1,6 @@
 // The application's picture as plain data, without translated text or positions. `derive-graph.ts`
 // builds it, and the page lays it out.
+import type { Health, JobHealth } from '../facts/workload-state.ts';
 import type { PodVerdict } from '../facts/verdicts.ts';
 import type { PodRecord } from '../../record/records.ts';
 import type { Ref } from '../catalog.ts';
@@ -67,23 +68,6 @@ export interface PolicyBoundary {
   readonly from: readonly string[] | undefined;
   readonly to: readonly string[] | undefined;
 }
-
-/** The state of a workload in one word. */
-export type JobHealth = 'running' | 'suspended' | 'done' | 'failed';
-
-export type Health =
-  /** Kubernetes lists all of its pods as Ready, but some aren't serving. */
-  | 'impaired'
-  | 'ready'
-  | 'starting'
-  | 'updating'
-  | 'failing'
-  | 'failed'
-  | 'stopped'
-  | 'running'
-  | 'done'
-  | 'scheduled'
-  | 'suspended';
 
 /** A workload in the picture. */
 export interface Card extends Drawn {

@@ -13,7 +13,8 @@ import { readEtcd } from './etcd.ts';
 import { factsOf, factsOfRecords } from './facts.ts';
 import { describeNodes, stateOfNode } from './node.ts';
 import { podVerdict } from './verdicts.ts';
-import { describeApp, describeWorkloads, isUnserved } from './workload.ts';
+import { describeApp, describeWorkloads } from './workload.ts';
+import { workloadState } from './workload-state.ts';
 
 const single = () => cluster().controlPlane();
 const ha = (masters = 3) => cluster().controlPlane(masters);
@@ -284,7 +285,7 @@ describe('workloads', () => {
     ["a Job's crashing pod", false, withWeb({ kind: 'Job', app: crashing() })],
   ])('with %s are unserved: %s', (_, expected, base) => {
     const app = base.application();
-    expect(app.workloads.map((each) => isUnserved(app, each))).toEqual([expected]);
+    expect(app.workloads.map((each) => workloadState(app, each).isUnserved)).toEqual([expected]);
   });
 
   it("count in a fault's outcome only if they served on its machine before", () => {

@@ -1,22 +1,10 @@
-// A workload's facts, and the one place that puts them into words.
+// The one place that puts workloads' states into words.
 import { defineTexts, type Sentence } from '#text/text.ts';
-import type { Pod } from '#api/generated/core-v1.ts';
 import { shortList } from '../../record/names.ts';
-import type { PodRecord } from '../../record/records.ts';
-import { podRecord } from '../../record/reducers/pods.ts';
 import { sumOf } from '../../record/request-counts.ts';
-import {
-  isAlive,
-  isLasting,
-  isOwn,
-  isReady,
-  wantedOf,
-  type Application,
-  type Workload,
-} from '../application.ts';
-import type { Entry } from '../catalog.ts';
+import { isLasting, isOwn, type Application, type Workload } from '../application.ts';
 import { rankApplication } from '../subject.ts';
-import { factsOf, type PodCounts } from './facts.ts';
+import { workloadState, type WorkloadState } from './workload-state.ts';
 
 const texts = defineTexts('workload', {
   ready: {
@@ -46,39 +34,9 @@ const texts = defineTexts('workload', {
   },
 });
 
-export interface WorkloadFacts extends PodCounts {
-  readonly name: string;
-  readonly wanted: number;
-  /** Whether it's a pod without an owner. */
-  readonly isPod: boolean;
-  /** Whether it has a pod that should be Ready and isn't, such as a rollout's extra one. */
-  readonly hasUnready?: boolean;
-  /** Whether it has any pods, including those that are being deleted. */
-  readonly hasPods?: boolean;
-}
-
-/** A stored pod's record. In a real cluster, it has no `actual`. */
-export const recordOf = (app: Application, { uid, object }: Entry<Pod>): PodRecord =>
-  factsOf(app).pod(uid) ?? podRecord(object, uid, 0);
-
-export function workloadFacts(app: Application, workload: Workload): WorkloadFacts {
-  const pods = workload.pods.map((pod) => recordOf(app, pod));
-  const { name, kind } = workload;
-  return {
-    name,
-    isPod: kind === 'Pod',
-    wanted: wantedOf(workload),
-    hasUnready: workload.pods.some((pod) => isAlive(pod) && !isReady(pod)),
-    hasPods: pods.length > 0,
-    ...factsOf(app).count(pods),
-  };
-}
-
-/** Whether a workload should have a serving pod, and has none. A Job never lacks one. */
-export function isUnserved(app: Application, workload: Workload): boolean {
-  const { wanted, serving } = workloadFacts(app, workload);
-  return isLasting(workload) && wanted > 0 && serving === 0;
-}
+/** What the sentences need of a state. A figure has that from the records that it draws. */
+type Counted = Pick<WorkloadState, 'name' | 'wanted' | 'ready' | 'serving' | 'isPod'> &
+  Partial<Pick<WorkloadState, 'hasUnready' | 'hasPods'>>;
 
 /** The user's workloads. The one that matters most is first. */
 export function usersWorkloads(app: Application): readonly Workload[] {
@@ -91,21 +49,21 @@ const namesOf = (workloads: readonly { readonly name: string }[]) => ({
   count: workloads.length,
 });
 
-export const totalsOf = (workloads: readonly WorkloadFacts[]) => ({
+export const totalsOf = (workloads: readonly Counted[]) => ({
   wanted: sumOf(workloads, ({ wanted }) => wanted),
   ready: sumOf(workloads, ({ ready }) => ready),
   serving: sumOf(workloads, ({ serving }) => serving),
 });
 
-const isShort = ({ serving, wanted }: WorkloadFacts): boolean => serving < wanted;
+const isShort = ({ serving, wanted }: Counted): boolean => serving < wanted;
 
 const asCount = (sentence: Sentence): Sentence => ({ ...sentence, topic: 'pod-count' });
 
 /** Counts the pods of those that lack some, or else of all. Where the report differs, it says both. */
-export const describeWorkloads = (workloads: readonly WorkloadFacts[]): Sentence =>
+export const describeWorkloads = (workloads: readonly Counted[]): Sentence =>
   asCount(countPods(workloads));
 
-function countPods(workloads: readonly WorkloadFacts[]): Sentence {
+function countPods(workloads: readonly Counted[]): Sentence {
   const told = workloads.filter(
     workloads.some(isShort) ? isShort : ({ wanted, ready }) => wanted + ready > 0,
   );
@@ -138,9 +96,9 @@ export function describeApp(
   const lasting = usersWorkloads(app).filter(isLasting);
   const exposed = before.workloads
     .filter(({ pods }) => pods.some(({ object }) => machines.includes(object.spec.nodeName ?? '')))
-    .filter((each) => !isUnserved(before, each))
+    .filter((each) => !workloadState(before, each).isUnserved)
     .map(({ ref }) => ref);
-  const factsAbout = (some: readonly Workload[]) => some.map((each) => workloadFacts(app, each));
+  const factsAbout = (some: readonly Workload[]) => some.map((each) => workloadState(app, each));
 
   const hit = factsAbout(lasting.filter(({ ref }) => exposed.includes(ref))).filter(isShort);
   if (hit.length > 0) return describeWorkloads(hit);
@@ -155,6 +113,6 @@ export function describeUnserved(
   app: Application,
   workloads: readonly Workload[],
 ): Sentence | undefined {
-  const unserved = workloads.filter((each) => isUnserved(app, each));
+  const unserved = workloads.filter((each) => workloadState(app, each).isUnserved);
   return unserved.length > 0 ? asCount(texts.notServing(namesOf(unserved))) : undefined;
 }

@@ -3,7 +3,8 @@
 import { defineTexts, verbatim } from '#text/text.ts';
 import { findEmptyEtcd } from '../../judge/diagnosis/cluster-rules/etcd-started-empty.ts';
 import { factsOf } from '../../model/facts/facts.ts';
-import { totalsOf, workloadFacts } from '../../model/facts/workload.ts';
+import { totalsOf } from '../../model/facts/workload.ts';
+import { workloadState } from '../../model/facts/workload-state.ts';
 import { isActiveAt, type LoggedFault } from '../../record/fault-log.ts';
 import { shortList, shortMachine } from '../../record/names.ts';
 import type { Chapter } from '../story/chapters.ts';
@@ -76,7 +77,7 @@ function objectsBadge(recording: Recording, now: Snapshot): Result | undefined {
 
   const workloads = countedWorkloads(objects, now);
   const { wanted, ready, serving } = totalsOf(
-    workloads.map((each) => workloadFacts(now.application(), each)),
+    workloads.map((each) => workloadState(now.application(), each)),
   );
   const isSettled = worst.isSettled && serving === wanted;
   const plainTone = isSettled ? 'good' : 'neutral';

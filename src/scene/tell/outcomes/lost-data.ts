@@ -6,7 +6,7 @@ import { isPodRunning, podVerdict } from '../../model/facts/verdicts.ts';
 import { findDatabaseStorage, losesData } from '../../model/apps/database-storage.ts';
 import { describeDataRisk } from '../../judge/diagnosis/rules/storage/data-not-persisted.ts';
 import type { Advice } from '../../judge/settings/advice.ts';
-import { recordOf } from '../../model/facts/workload.ts';
+import { recordOf } from '../../model/facts/workload-state.ts';
 import { isAlive, type Application, type Workload } from '../../model/application.ts';
 import type { Entry } from '../../model/catalog.ts';
 

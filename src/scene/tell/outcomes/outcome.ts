@@ -3,16 +3,16 @@
 // quoted from its step.
 import { joinSentences } from '#text/formats.ts';
 import { defineTexts, type Sentence } from '#text/text.ts';
-import type { DaemonSet } from '#api/generated/apps-v1.ts';
 import { isUnreachable } from '../../model/facts/verdicts.ts';
-import { budgetsOf, healthOf, progressOf } from '../../model/apps/cards.ts';
+import { budgetsOf } from '../../model/apps/cards.ts';
+import { type WorkloadState, workloadState } from '../../model/facts/workload-state.ts';
 import { findProblems } from '../../judge/diagnosis/find-problems.ts';
 import { visitedApps } from '../../judge/diagnosis/visitors.ts';
 import { shortList, shortMachine, shortPod } from '../../record/names.ts';
 import { describeComponents, describeEtcd } from '../../model/facts/control-plane.ts';
 import { factsOf } from '../../model/facts/facts.ts';
 import { describeNodes, stateOfNode } from '../../model/facts/node.ts';
-import { describeApp, describeWorkloads, workloadFacts } from '../../model/facts/workload.ts';
+import { describeApp, describeWorkloads } from '../../model/facts/workload.ts';
 import { isActiveAt, type LoggedFault } from '../../record/fault-log.ts';
 import { findObjects } from '../story/conclusion.ts';
 import { effectsOf, type Recording } from '../../judge/effects/effect.ts';
@@ -155,18 +155,8 @@ function describeListed(nodes: readonly string[], now: Snapshot): Sentence | und
     : undefined;
 }
 
-function describeRollout(app: Application, workloads: readonly Workload[]): Sentence | undefined {
-  const [only, ...others] = workloads;
-  if (only === undefined || others.length > 0) return undefined;
-
-  // Until a DaemonSet has a new pod, only its status shows that the others are old.
-  const status = only.kind === 'DaemonSet' ? (only.object as DaemonSet).status : undefined;
-  if (status?.currentNumberScheduled && !status.updatedNumberScheduled)
-    return texts.updated({ ready: 0, wanted: wantedOf(only) });
-
-  // `healthOf` doesn't count the pods that a rollout has yet to replace.
-  const hasOldPods = healthOf(app, only).ready < workloadFacts(app, only).ready;
-  return hasOldPods ? texts.updated(progressOf(app, only)) : undefined;
+function describeRollout([only, ...others]: readonly WorkloadState[]): Sentence | undefined {
+  return only?.rollout && others.length === 0 ? texts.updated(only.rollout) : undefined;
 }
 
 /** The workloads among the objects that should keep running. */
@@ -183,6 +173,7 @@ function describeObjects(objects: Subjects['objects'], now: Snapshot): Parts {
   const told = countedWorkloads(objects, now);
   if (told.length === 0) return [statusHeading({ objects, machines: [] }, now)];
 
+  const states = told.map((each) => workloadState(app, each));
   // That a Service was stored along with them is no news.
   const unsettled = statusesOf(objects, now).flatMap(({ ref, isSettled }) =>
     isSettled ? [] : ref,
@@ -193,8 +184,8 @@ function describeObjects(objects: Subjects['objects'], now: Snapshot): Parts {
   );
 
   return [
-    describeWorkloads(told.map((each) => workloadFacts(app, each))),
-    describeRollout(app, told),
+    describeWorkloads(states),
+    describeRollout(states),
     statusHeading({ objects: new Map(rest), machines: [] }, now),
   ];
 }

@@ -5,7 +5,7 @@ import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { podVerdict } from '../../model/facts/verdicts.ts';
 import { factsOf } from '../../model/facts/facts.ts';
-import { recordOf, workloadFacts } from '../../model/facts/workload.ts';
+import { recordOf, workloadState } from '../../model/facts/workload-state.ts';
 import { shortList, shortMachine } from '../../record/names.ts';
 import { distinctName } from '../../judge/diagnosis/place-words.ts';
 import { addedAnnotation } from '#api/add-ons/added.ts';
@@ -175,7 +175,7 @@ function findState(
   // Once the user has changed the workload, they may have followed the advice.
   const isUnchanged = workload.object.metadata.generation === earlier.object.metadata.generation;
   const advice = isUnchanged ? adviseOnPods(then, earlier) : undefined;
-  if (workloadFacts(app, workload).serving === 0) {
+  if (workloadState(app, workload).serving === 0) {
     const state = explainOutage(app, workload);
     return state.kind === 'untilNode' ? state : { ...state, advice };
   }

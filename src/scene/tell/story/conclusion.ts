@@ -55,7 +55,7 @@ import { factsOf } from '../../model/facts/facts.ts';
 import { describeNodes } from '../../model/facts/node.ts';
 import type { Application } from '../../model/application.ts';
 import { isOptionalKind } from '../../model/missing-crd.ts';
-import { healthOf } from '../../model/apps/cards.ts';
+import { workloadState } from '../../model/facts/workload-state.ts';
 import { findOpenProbe } from '../../judge/diagnosis/probes.ts';
 
 const texts = defineTexts('end', {
@@ -519,7 +519,8 @@ function inspectEnd(story: StoryContext, endMs: number): EndState {
     .filter(({ ref }) => written.includes(ref))
     .some(
       (each) =>
-        unsettled.includes(healthOf(app, each).health) || findOpenProbe(app, each) === 'failing',
+        unsettled.includes(workloadState(app, each).health) ||
+        findOpenProbe(app, each) === 'failing',
     );
   const touched = effectsOf(effects, 'write').flatMap(({ workload }) => workload ?? []);
   // Whatever is in a deleted namespace is meant to stop working.

@@ -15,7 +15,8 @@ import type { Snapshot } from '../../model/snapshot.ts';
 import { nameOf } from './explainer.ts';
 import { stateOf } from './states/states.ts';
 import { usersFirst } from '../../model/subject.ts';
-import { describeWorkloads, workloadFacts } from '../../model/facts/workload.ts';
+import { describeWorkloads } from '../../model/facts/workload.ts';
+import { reportedCountsOf, workloadState } from '../../model/facts/workload-state.ts';
 import { isLasting } from '../../model/application.ts';
 import { append } from '#lib/collections.ts';
 import { valueAt } from '#lib/value-at.ts';
@@ -53,17 +54,15 @@ interface Status {
   readonly isSettled: boolean;
 }
 
-const countOf = (object: ApiObject, ...field: string[]) => Number(valueAt(object, field) ?? 0);
-
 const readiness = (ready: number, wanted: number): Status => ({
   text: `${ready}/${wanted} Ready`,
   isSettled: ready === wanted,
 });
 
-/** `all` counts the pods of every version. */
-function rolloutStatus(ready: number, wanted: number, updated: number, all: number): Status {
+function rolloutStatus(object: ApiObject): Status {
+  const { ready, wanted, updated, all } = reportedCountsOf(object);
   const status = readiness(ready, wanted);
-  if (updated >= all) return status;
+  if (updated >= all || object.kind.startsWith('Replica')) return status;
 
   return {
     text: `${status.text}, ${updated} up-to-date`,
@@ -103,29 +102,15 @@ function finalStatusOf(object: ApiObject): Status | undefined {
 function statusOf(object: ApiObject, end: Snapshot): Status | undefined {
   if (isTerminating(object)) return deletionStatus(object, end);
 
-  const count = (field: string) => countOf(object, 'status', field);
-  const replicas = countOf(object, 'spec', 'replicas');
   switch (object.kind) {
     case 'Pod':
       return podStatus(object as Pod, end);
     case 'ReplicaSet':
     case 'ReplicationController':
-      return readiness(count('readyReplicas'), replicas);
     case 'Deployment':
     case 'StatefulSet':
-      return rolloutStatus(
-        count('readyReplicas'),
-        replicas,
-        count('updatedReplicas'),
-        count('replicas'),
-      );
     case 'DaemonSet':
-      return rolloutStatus(
-        count('numberReady'),
-        count('desiredNumberScheduled'),
-        count('updatedNumberScheduled'),
-        count('currentNumberScheduled'),
-      );
+      return rolloutStatus(object);
     case 'Job':
       return finalStatusOf(object) ?? { text: 'Running', isSettled: false };
     case 'Node': {
@@ -208,7 +193,7 @@ export function statusHeading(subjects: Subjects, end: Snapshot): Sentence | und
   const app = end.application();
   const overstated = app.workloads
     .filter((each) => objects.has(each.ref) && isLasting(each))
-    .map((each) => workloadFacts(app, each))
+    .map((each) => workloadState(app, each))
     .filter(({ serving, ready }) => serving < ready);
   if (overstated.length > 0) parts.push(describeWorkloads(overstated));
 

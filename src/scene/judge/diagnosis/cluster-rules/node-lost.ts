@@ -20,7 +20,8 @@ import { describeOutages, isPowerOff } from '../../../model/infrastructure.ts';
 import { ofToleration, ofWaitOnNode } from '../../settings/eviction.ts';
 import { factsOf } from '../../../model/facts/facts.ts';
 import { isReady } from '#api/core/pod-state.ts';
-import { recordOf, usersWorkloads } from '../../../model/facts/workload.ts';
+import { usersWorkloads } from '../../../model/facts/workload.ts';
+import { recordOf } from '../../../model/facts/workload-state.ts';
 import { describeNodes, stateOfNode } from '../../../model/facts/node.ts';
 
 const texts = defineTexts('problem.node-lost', {

@@ -1,7 +1,7 @@
 // A kubelet has recently evicted pods of a workload, or refuses to admit them.
 import { defineTexts } from '#text/text.ts';
 import { hasEnded } from '../../../../model/application.ts';
-import { healthOf } from '../../../../model/apps/cards.ts';
+import { workloadState } from '../../../../model/facts/workload-state.ts';
 import { describe, type Rule } from '../../problem.ts';
 import { ofKubeletEviction } from '../../../settings/eviction.ts';
 import { sourceOfPod } from '../../../settings/setting.ts';
@@ -28,7 +28,7 @@ export const evicted: Rule = {
         rejected !== undefined &&
         (workload.kind === 'Pod' ||
           app.since(rejected.object.metadata.creationTimestamp) < 330_000) &&
-        !['ready', 'done', 'stopped'].includes(healthOf(app, workload).health);
+        !['ready', 'done', 'stopped'].includes(workloadState(app, workload).health);
 
       if (isCurrent && rejection.test(refusal)) {
         const node = rejected.object.spec.nodeName ?? '';

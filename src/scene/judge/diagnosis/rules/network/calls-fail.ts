@@ -3,7 +3,7 @@
 import { parseAddress } from '#wire/address.ts';
 import { defineTexts, type Sentence } from '#text/text.ts';
 import { isAlive, isOwn, type Application } from '../../../../model/application.ts';
-import { healthOf } from '../../../../model/apps/cards.ts';
+import { workloadState } from '../../../../model/facts/workload-state.ts';
 import type { Ref } from '../../../../model/catalog.ts';
 import type { Recent, RequestFailure } from '../../../../model/observations.ts';
 import { findConnectionCause } from '../../../../model/causes/connection.ts';
@@ -195,7 +195,7 @@ export const callsFail: Rule = {
         (each) =>
           each !== request.caller &&
           path.has(each.ref) &&
-          ['starting', 'updating'].includes(healthOf(app, each).health),
+          ['starting', 'updating'].includes(workloadState(app, each).health),
       );
       const rivals = causes.filter((each) => !isOfCluster(each));
       if (isChanging || rivals.some((each) => concerns(each, path))) continue;

@@ -1,7 +1,7 @@
 // A pod looks up a name that the cluster's DNS can't resolve.
 import { defineTexts } from '#text/text.ts';
 import { isAlive, isOwn, type Application } from '../../../../model/application.ts';
-import { healthOf } from '../../../../model/apps/cards.ts';
+import { workloadState } from '../../../../model/facts/workload-state.ts';
 import { examineLookup } from '../../../../model/causes/failed-lookup.ts';
 import { describeLookup } from '../../lookups.ts';
 import { type Rule, isOfCluster } from '../../problem.ts';
@@ -47,7 +47,7 @@ function hasDnsChanged(
 
 const isStarting = (app: Application, service: Entry<Service> | undefined): boolean =>
   service !== undefined &&
-  app.selectedBy(service).some((each) => healthOf(app, each).health === 'starting');
+  app.selectedBy(service).some((each) => workloadState(app, each).health === 'starting');
 
 export const lookupFails: Rule = {
   name: 'lookup-fails',

@@ -1,6 +1,6 @@
 // Something sends requests to a Service that has no endpoints, and none are on the way.
 import { defineTexts } from '#text/text.ts';
-import { healthOf } from '../../../../model/apps/cards.ts';
+import { workloadState } from '../../../../model/facts/workload-state.ts';
 import type { Rule } from '../../problem.ts';
 import { isRequested } from '../../routes.ts';
 
@@ -38,9 +38,9 @@ export const noEndpoints: Rule = {
         first !== undefined &&
         // A DaemonSet isn't scaled. If it matches no node, that has its own problem.
         first.kind !== 'DaemonSet' &&
-        workloads.every((each) => ['stopped', 'done'].includes(healthOf(app, each).health))
+        workloads.every((each) => ['stopped', 'done'].includes(workloadState(app, each).health))
       ) {
-        const text = healthOf(app, first).health === 'done' ? texts.done : texts.stopped;
+        const text = workloadState(app, first).health === 'done' ? texts.done : texts.stopped;
         yield { ...base, sentence: text({ workload: first.name }) };
       }
     }

@@ -10,7 +10,7 @@ import { ofTermination } from '../../../settings/containers.ts';
 import { sourceOfPod } from '../../../settings/setting.ts';
 import type { Service } from '#api/generated/core-v1.ts';
 import type { Entry } from '../../../../model/catalog.ts';
-import { recordOf } from '../../../../model/facts/workload.ts';
+import { recordOf } from '../../../../model/facts/workload-state.ts';
 
 const texts = defineTexts('problem.requests-lost', {
   title: 'Service {{name}} sent requests to stopped pods',

@@ -8,7 +8,7 @@ import {
   type Application,
   type Workload,
 } from '../../../../model/application.ts';
-import { healthOf } from '../../../../model/apps/cards.ts';
+import { workloadState } from '../../../../model/facts/workload-state.ts';
 import { findObstacle } from '../../placement.ts';
 import { kubectl, type Finding, type Rule } from '../../problem.ts';
 
@@ -75,7 +75,7 @@ function checkUpdate(app: Application, workload: Workload): Finding | undefined 
   if (!isOutdated || (type !== 'OnDelete' && partition === 0)) return undefined;
 
   // The pods above the partition are still being updated.
-  if (healthOf(app, workload).health === 'updating') return undefined;
+  if (workloadState(app, workload).health === 'updating') return undefined;
 
   const sentence = type === 'OnDelete' ? texts.onDelete() : texts.partition({ partition });
   return { ...base, level: 'note', sentence };
