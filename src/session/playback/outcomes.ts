@@ -112,9 +112,9 @@ export class Outcomes {
     const { commandOutcome, faultOutcome, workloadOutcomes } = outcomeCode();
     const { faults } = this.subjectOf(root, now);
     if (faults.length === 0) {
-      const { changedWorkloads, lostDataOutcomes } = outcomeCode();
+      const { standingOf, lostDataOutcomes } = outcomeCode();
       const span = { fromMs: atMs - justBeforeMs, toMs: story.end?.atMs ?? Infinity };
-      const workloads = lostDataOutcomes(changedWorkloads(recording, now), span, now);
+      const workloads = lostDataOutcomes(standingOf(recording, now).workloads, span, now);
       return { workloads, sentence: commandOutcome(story, recording, now) };
     }
 

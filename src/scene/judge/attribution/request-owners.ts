@@ -4,7 +4,7 @@
 //
 // The `note…` methods remember which input last changed each pod, Service, route and policy. Given
 // the call where a request stopped (found by `causes/`), `causeOf` takes the first of:
-// 1. a machine without power or a broken link on the call's path,
+// 1. a machine without power or a broken link on the call's path, unless all requests failed already,
 // 2. the input that put the destination into its failing state, by the kind of failure,
 // 3. a recent power loss, after which the node's routes aren't back yet.
 // `repairOf` answers the opposite question: which input ended the failures.
@@ -100,6 +100,8 @@ export interface RequestSources {
 const overloadMs = 30_000;
 /** A pod that makes calls only for its probes notices a repair this late. */
 const recentMs = 15_000;
+/** After this long without a success, a Service's outage counts as total. */
+const totalOutageMs = 4000;
 const maxPolicyWrites = 200;
 const proxyWorkload = refOf('DaemonSet', 'kube-system', 'kube-proxy');
 
@@ -153,6 +155,13 @@ export class RequestOwners implements PlaceSources {
   private readonly routesBackMs = new WeakMap<LoggedFault, number>();
   /** The nodes by their addresses, also after their removal. */
   private readonly nodeNames = new Map<string, string>();
+  /** Each visited Service's failures since its last success, while one input owns them. */
+  private readonly outages = new Map<Ref, { owner: TimedInput; sinceMs: number; lastMs: number }>();
+  /** Each workload's latest rollback to pods that were still running, and who had authored those. */
+  private readonly rollbacks = new Map<
+    Ref,
+    { input?: EventId | undefined; authored: TimedInput | undefined }
+  >();
   /** What made the latest node fail the visitors' health check. */
   private lastEntryClosedBy: TimedInput | undefined;
 
@@ -183,7 +192,19 @@ export class RequestOwners implements PlaceSources {
 
   /** The root of the input that a failed request belongs to, or 0 if there is no evidence. */
   ownerOf(request: LostRequest): EventId {
-    return this.causeOf(request)?.input ?? 0;
+    const { entrance, sentMs } = request;
+    const owner = this.causeOf(request);
+    const known = this.outages.get(entrance);
+    const outage = known && sentMs - known.lastMs <= longestRequestMs ? known : undefined;
+    if (owner === undefined) return 0;
+
+    // A fault that began during a total outage only stops requests that would have failed anyway.
+    if (outage && owner.atMs - outage.sinceMs >= totalOutageMs && this.faultOnPath(request))
+      return outage.owner.input;
+
+    if (outage?.owner.input === owner.input) outage.lastMs = Math.max(outage.lastMs, sentMs);
+    else if (!outage) remember(this.outages, entrance, { owner, sinceMs: sentMs, lastMs: sentMs });
+    return owner.input;
   }
 
   private causeOf(request: LostRequest): TimedInput | undefined {
@@ -547,6 +568,10 @@ export class RequestOwners implements PlaceSources {
 
   // ------------------------------------------------------------ collecting the evidence
 
+  noteAnswered(service: Ref): void {
+    this.outages.delete(service);
+  }
+
   noteRate(service: Ref, timedInput: TimedInput, isHigher: boolean): void {
     (isHigher ? this.higherRates : this.lowerRates).set(service, timedInput);
   }
@@ -689,7 +714,9 @@ export class RequestOwners implements PlaceSources {
       const template =
         this.revisions.get(owner?.uid ?? '') ?? writers.of(workload, 'template', 'existence');
       const createdMs = data.action === 'create' ? timedInput.atMs : 0;
-      const authored = writers.of(workload, 'podSettings', 'existence');
+      const written = writers.of(workload, 'podSettings', 'existence');
+      const rollback = this.rollbacks.get(workload);
+      const authored = rollback && rollback.input === written?.input ? rollback.authored : written;
       const origin = { createdMs, createdBy: latestOf(timedInput), template, authored };
       backend = remember(this.byUid, uid, { pod, workload, ...origin });
     }
@@ -710,12 +737,22 @@ export class RequestOwners implements PlaceSources {
     if (data.isGone || isTerminating(pod) || isTerminal(pod)) backend.stoppedBy = timedInput;
   }
 
-  private noteReplicaSet({ workload, data: { before, object } }: Effect<'write'>): void {
+  private noteReplicaSet({ workload = '', data: { before, object } }: Effect<'write'>): void {
     const [was, is] = [before, object].map(
       (each) => each?.metadata.annotations?.['deployment.kubernetes.io/revision'],
     );
     const { uid = '' } = object.metadata;
-    if (was !== is) remember(this.revisions, uid, this.sources.writers.of(workload, 'template'));
+    if (was === is) return;
+
+    const template = this.sources.writers.of(workload, 'template');
+    remember(this.revisions, uid, template);
+
+    // Going back to pods that still run brings no new setting, so later pods keep those pods' author.
+    const running = [...this.byUid.values()].find(
+      ({ pod, stoppedBy }) => !stoppedBy && pod.metadata.ownerReferences?.[0]?.uid === uid,
+    );
+    if (running)
+      remember(this.rollbacks, workload, { input: template?.input, authored: running.authored });
   }
 
   private noteDeletions(timedInput: TimedInput, write: Effect<'write'>): void {

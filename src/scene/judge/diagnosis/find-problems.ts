@@ -428,7 +428,7 @@ function settingsOf(app: Application, { about, level, settings = [] }: Found): P
   return withoutRepeats([...settings, ...ofRollout]);
 }
 
-function toProblem(app: Application, found: Found): Problem {
+function toProblem(app: Application, found: Found, all: readonly Found[] = []): Problem {
   const { rule, level, about, field = [], against, title, sentence, outages = [] } = found;
   const { evidence, why, install, repair, consequences = [] } = found;
   const quote = quoteComponent(app, found);
@@ -447,7 +447,7 @@ function toProblem(app: Application, found: Found): Problem {
     facts: facts.filter(({ key }) => key !== title.key),
     sentence,
     settings: settingsOf(app, found),
-    evidence: quote?.evidence ?? evidence ?? quoteObjects(app, found),
+    evidence: quote?.evidence ?? evidence ?? quoteObjects(app, found, all),
     consequences: [
       unserved ?? [],
       ...consequences,
@@ -486,7 +486,7 @@ export function examine(app: Application, youngMs = settlingMs, applied = rules)
   const problems = blockersFirst(
     foldWaiting(app, foldFailingRequests(mergeSteps(mergeGroups(settled)))),
   )
-    .map((each) => toProblem(app, each))
+    .map((each, _, all) => toProblem(app, each, all))
     .sort((a, b) => levels.indexOf(a.level) - levels.indexOf(b.level) || isHidden(a) - isHidden(b));
 
   return { problems, hasYoung: settled.length < found.length };

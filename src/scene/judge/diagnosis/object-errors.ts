@@ -43,8 +43,20 @@ function* errorsOfPod(app: Application, pod: Entry<Pod>): Iterable<Evidence> {
   yield* warningOf(app, pod, spec.nodeName === undefined ? undefined : 'FailedScheduling');
 }
 
+/** Whether a pod's errors are this finding's own: it names that pod, or no finding does. */
+function isOwnPod(finding: Finding, all: readonly Finding[], pod: Entry<Pod>): boolean {
+  if (finding.pod !== undefined) return finding.pod === pod;
+
+  const names = (each: Finding) => each.pod === pod || each.explainedPods?.includes(pod.ref);
+  return mayExplain(finding, pod) && (names(finding) || !all.some(names));
+}
+
 /** The errors of a finding's objects, of their unready pods, and of requests from or to them. */
-function* errorsOf(app: Application, finding: Finding): Iterable<Evidence> {
+function* errorsOf(
+  app: Application,
+  finding: Finding,
+  all: readonly Finding[],
+): Iterable<Evidence> {
   const { about, against, affects = [], explainedObjects = [] } = finding;
   const refs = [about.ref, ...affects, ...explainedObjects];
 
@@ -53,7 +65,7 @@ function* errorsOf(app: Application, finding: Finding): Iterable<Evidence> {
     if (entry.kind !== 'Pod' && against === undefined) yield* warningOf(app, entry);
 
   for (const workload of app.workloads.filter(({ ref }) => refs.includes(ref))) {
-    const pod = livePods(workload).find((each) => !isReady(each) && mayExplain(finding, each));
+    const pod = livePods(workload).find((each) => !isReady(each) && isOwnPod(finding, all, each));
     if (pod !== undefined) yield* errorsOfPod(app, pod);
   }
 
@@ -66,13 +78,17 @@ function* errorsOf(app: Application, finding: Finding): Iterable<Evidence> {
       yield { source: 'request', text: `${address}: ${error}` };
 }
 
-/** Undefined if there is no error, or if the finding's sentence already contains it. */
-export function quoteObjects(app: Application, finding: Finding): Evidence | undefined {
+/** Undefined if there is no error, or if the finding's sentence already contains it. `all` are the moment's findings. */
+export function quoteObjects(
+  app: Application,
+  finding: Finding,
+  all: readonly Finding[],
+): Evidence | undefined {
   const { level, isRisk, sentence } = finding;
   // Nothing has to be failing for a note or a risk, so an error nearby may be unrelated.
   if (level === 'note' || isRisk === true || isOfCluster(finding)) return undefined;
 
-  const [error] = errorsOf(app, finding);
+  const [error] = errorsOf(app, finding, all);
   const { message } = sentence.params;
   return message !== undefined && error?.text.includes(String(message)) ? undefined : error;
 }

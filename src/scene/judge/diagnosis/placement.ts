@@ -75,11 +75,17 @@ function checkTaints({ tolerations }: PodSpec, nodes: readonly Node[]): Obstacle
       const taints = blockingTaints(node, tolerations);
       // A control plane node is rarely the one that was meant.
       const isReserved = taints.some(({ key }) => key === 'node-role.kubernetes.io/control-plane');
-      return { node: node.metadata.name, taints, isReserved };
+      // A cordon or a taint is quicker to take back than a lost node.
+      const isLost = taints.some(({ key }) =>
+        /^node\.kubernetes\.io\/(unreachable|not-ready)$/.test(key),
+      );
+      return {
+        node: node.metadata.name,
+        taints,
+        distance: 2 * Number(isReserved) + Number(isLost),
+      };
     })
-    .sort(
-      (a, b) => Number(a.isReserved) - Number(b.isReserved) || a.taints.length - b.taints.length,
-    );
+    .sort((a, b) => a.distance - b.distance || a.taints.length - b.taints.length);
   if (closest?.taints[0] === undefined) return undefined;
 
   const { node } = closest;

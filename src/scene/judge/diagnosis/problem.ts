@@ -140,7 +140,7 @@ export interface Finding
    * level. A broken finding explains `about` and `affects` anyway.
    */
   readonly explainedObjects?: readonly Ref[];
-  /** The pod that shows this symptom. Only a cause that explains this pod hides the finding. */
+  /** The pod that shows this symptom. Only its errors are quoted, and only a cause that explains it hides the finding. */
   readonly pod?: Entry<Pod>;
   /** It keeps pods from getting a node, so it explains only those without one. */
   readonly blocksScheduling?: boolean;

@@ -368,6 +368,10 @@ export class EffectLog {
 
   /** An outage without a known cause goes to the latest input, if that is recent, as "Meanwhile". */
   private seeTraffic(event: TraceEvent, data: Traced<'traffic.second'>): void {
+    const visited = this.stores.visits.of(data.name);
+    if (visited && data.ok > 0)
+      this.owners.noteAnswered(refOf('Service', visited.namespace, visited.name));
+
     for (const [owner, change] of this.traffic.see(event.atMs, data)) {
       if (!this.stores.visits.isShown(data.name)) continue;
 

@@ -5,7 +5,10 @@ import type { Attempt } from './attempts.ts';
 import { effectsOf, type Effect, type Recording, type RequestOutcome } from './effect.ts';
 
 /** The command's latest request up to that time, unless it had been answered. */
-export function findUnanswered({ attempts }: Recording, atMs: number): Attempt | undefined {
+export function findUnanswered(
+  { attempts }: Pick<Recording, 'attempts'>,
+  atMs: number,
+): Attempt | undefined {
   const attempt = attempts?.findLast((each) => each.atMs <= atMs);
   return attempt?.progress === 'answered' ? undefined : attempt;
 }

@@ -2,11 +2,13 @@
 import { defineTexts } from '#text/text.ts';
 import { toleratesTaint } from '#api/core/tolerations.ts';
 import type { Node, Pod, PodSpec } from '#api/generated/core-v1.ts';
+import { valueAt } from '#lib/value-at.ts';
 import type { Field } from '../../model/relations.ts';
 import { quote, type Setting, type Source } from './setting.ts';
 
 const texts = defineTexts('setting.scheduling', {
   rulesOut: '`{{setting}}` rules out {{count, node|nodes}}.',
+  defaultRulesOut: 'A LimitRange added `{{setting}}`, which rules out {{count, node|nodes}}.',
   tolerates: 'Its toleration for `{{taint}}` lets it use the tainted node {{node, machine}}.',
   partRulesOut: '`{{parent}}` with `{{setting}}` rules out {{count, node|nodes}}.',
 });
@@ -71,6 +73,25 @@ const filters: readonly (readonly [reason: RegExp, find: FindFields])[] = [
   [/^(\d+) Insufficient (\S*[^\s.])/, requests],
 ];
 
+/** Admission notes the requests that it has filled in, as `cpu, memory request for container app`. */
+function isFromLimitRange(
+  { metadata, spec }: Pod,
+  [list, index, , kind, resource]: Field,
+): boolean {
+  const notes = metadata.annotations?.['kubernetes.io/limit-ranger']?.split(/[:;] /) ?? [];
+  const name = valueAt(spec, [list ?? '', index ?? '', 'name']);
+
+  return (
+    kind === 'requests' &&
+    notes.some(
+      (note) =>
+        note.includes(' request for ') &&
+        note.endsWith(` ${name}`) &&
+        note.split(/,? /).includes(String(resource)),
+    )
+  );
+}
+
 /** The message doesn't say which of a filter's fields failed, so only a filter's sole field is named. */
 export function ofUnschedulable(source: Source<Pod>, message: string): Setting[] {
   const reasons = message.replace(/preemption:.*/, '').split(/[:,] /);
@@ -84,10 +105,9 @@ export function ofUnschedulable(source: Source<Pod>, message: string): Setting[]
       const count = Number(match?.[1]);
       const parent = String(field[0] === 'affinity' ? field[1] : field[0]);
       const isPart = /Affinity$|Constraints$/.test(parent);
+      const whole = isFromLimitRange(source.object, field) ? texts.defaultRulesOut : texts.rulesOut;
       return quote(source, ['spec', ...field], (params) =>
-        isPart
-          ? texts.partRulesOut({ ...params, parent, count })
-          : texts.rulesOut({ ...params, count }),
+        isPart ? texts.partRulesOut({ ...params, parent, count }) : whole({ ...params, count }),
       );
     }),
   );

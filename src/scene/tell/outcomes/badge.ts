@@ -8,20 +8,13 @@ import { workloadState } from '../../model/facts/workload-state.ts';
 import { isActiveAt, type LoggedFault } from '../../record/fault-log.ts';
 import { shortList, shortMachine } from '../../record/names.ts';
 import type { Chapter } from '../story/chapters.ts';
-import { findObjects } from '../story/conclusion.ts';
+import { standingOf, type Standing } from '../../judge/standing.ts';
 import type { Recording } from '../../judge/effects/effect.ts';
 import { waitingResult } from '../story/result.ts';
 import { statusesOf } from '../story/status.ts';
 import type { Result, Story } from '../story/story.ts';
 import type { Snapshot } from '../../model/snapshot.ts';
 import type { Mechanism } from './mechanism.ts';
-import {
-  countedWorkloads,
-  describeBudgetWait,
-  effectsUntil,
-  findOwnProblem,
-  findWait,
-} from './outcome.ts';
 import { sameJson } from '#lib/equality.ts';
 import type { Outage } from '../../model/infrastructure.ts';
 
@@ -58,12 +51,11 @@ export interface Told {
 }
 
 /** Where the objects that a command changed stand. Undefined if it has changed none. */
-function objectsBadge(recording: Recording, now: Snapshot): Result | undefined {
-  const effects = effectsUntil(recording, now);
-  const objects = findObjects({ effects }, now);
+function objectsBadge(standing: Standing, now: Snapshot): Result | undefined {
+  const { objects, workloads } = standing;
   if (objects.size === 0) return undefined;
 
-  const hasProblem = findOwnProblem(effects, now) !== undefined;
+  const hasProblem = standing.problem !== undefined;
   const all = statusesOf(objects, now);
   const withPods = all.filter(({ ref }) => !/^(Node|PersistentVolume(Claim)?)\//.test(ref));
   const statuses = withPods.length > 0 ? withPods : all;
@@ -75,7 +67,6 @@ function objectsBadge(recording: Recording, now: Snapshot): Result | undefined {
   if (hasProblem && worst?.isSettled !== false) return { tone: 'bad', label: texts.problem() };
   if (worst === undefined) return { tone: 'neutral', label: texts.stored() };
 
-  const workloads = countedWorkloads(objects, now);
   const { wanted, ready, serving } = totalsOf(
     workloads.map((each) => workloadState(now.application(), each)),
   );
@@ -94,15 +85,13 @@ function objectsBadge(recording: Recording, now: Snapshot): Result | undefined {
 }
 
 /** Undefined unless the command's request or its work is waiting. */
-function waitingBadge(recording: Recording, told: Told, now: Snapshot): Result | undefined {
-  if (now.atMs >= (recording.overriddenMs ?? Infinity)) return undefined;
-
-  const blocker = told.wasBlocked ? findWait(recording, now) : undefined;
+function waitingBadge(standing: Standing, told: Told): Result | undefined {
+  const blocker = told.wasBlocked ? standing.wait.blocker : undefined;
   // A failover ends by itself, and then a problem of the command's own is still there.
-  const isMoot = blocker?.state === 'failover' && findOwnProblem(effectsUntil(recording, now), now);
+  const isMoot = blocker?.state === 'failover' && standing.problem;
   if (blocker !== undefined && !isMoot) return waitingResult(blocker);
 
-  return describeBudgetWait(recording, now) && { tone: 'waiting', label: texts.budget() };
+  return standing.budgetWait && { tone: 'waiting', label: texts.budget() };
 }
 
 /**
@@ -118,10 +107,12 @@ export function commandBadge(
   const end = now.atMs >= (told.end?.atMs ?? 0) ? told.end : undefined;
   if (end?.failure !== undefined) return end.result;
 
-  const waiting = waitingBadge(recording, told, now);
+  const standing = standingOf(recording, now);
+  const isOverridden = now.atMs >= (recording.overriddenMs ?? Infinity);
+  const waiting = isOverridden ? undefined : waitingBadge(standing, told);
   if (isHistory || now.atMs >= (recording.replacedMs ?? Infinity)) return waiting;
 
-  return waiting ?? objectsBadge(recording, now) ?? end?.result;
+  return waiting ?? objectsBadge(standing, now) ?? end?.result;
 }
 
 const nodesBadge = (nodes: readonly string[], status: 'Ready' | 'NotReady'): Result => ({

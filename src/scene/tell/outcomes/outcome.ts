@@ -4,9 +4,7 @@
 import { joinSentences } from '#text/formats.ts';
 import { defineTexts, type Sentence } from '#text/text.ts';
 import { isUnreachable } from '../../model/facts/verdicts.ts';
-import { budgetsOf } from '../../model/apps/cards.ts';
 import { type WorkloadState, workloadState } from '../../model/facts/workload-state.ts';
-import { findProblems } from '../../judge/diagnosis/find-problems.ts';
 import { visitedApps } from '../../judge/diagnosis/visitors.ts';
 import { shortList, shortMachine, shortPod } from '../../record/names.ts';
 import { describeComponents, describeEtcd } from '../../model/facts/control-plane.ts';
@@ -14,29 +12,15 @@ import { factsOf } from '../../model/facts/facts.ts';
 import { describeNodes, stateOfNode } from '../../model/facts/node.ts';
 import { describeApp, describeWorkloads } from '../../model/facts/workload.ts';
 import { isActiveAt, type LoggedFault } from '../../record/fault-log.ts';
-import { findObjects } from '../story/conclusion.ts';
 import { effectsOf, type Recording } from '../../judge/effects/effect.ts';
-import { findUnanswered } from '../../judge/effects/unanswered.ts';
 import { describeObstacle } from '../story/explainers/blocked.ts';
 import { describeFault } from '../story/explainers/fault-kinds.ts';
-import { findBlockers, findRequestBlocker } from '../../judge/find-blockers.ts';
-import { statusesOf, statusHeading, type Subjects } from '../story/status.ts';
+import { standingOf, type Standing } from '../../judge/standing.ts';
+import { statusesOf, statusHeading } from '../story/status.ts';
 import { type Story, wasBlocked } from '../story/story.ts';
-import { problemsOf, type Problem } from '../../judge/diagnosis/problem.ts';
-import type { Blocker } from '../../judge/effects/blocker.ts';
-import {
-  isAlive,
-  isLasting,
-  type Application,
-  type Workload,
-  wantedOf,
-} from '../../model/application.ts';
-import { parseRef } from '../../model/catalog.ts';
 import { describeOutages } from '../../model/infrastructure.ts';
 import type { Snapshot } from '../../model/snapshot.ts';
 import type { Mechanism } from './mechanism.ts';
-import { memoizeByIdentity } from '#lib/memoize.ts';
-import { keepsDesiredState } from '../../judge/attribution/work.ts';
 
 const texts = defineTexts('outcome', {
   outside: "Kubernetes doesn't manage this machine, and can't repair it.",
@@ -159,18 +143,9 @@ function describeRollout([only, ...others]: readonly WorkloadState[]): Sentence 
   return only?.rollout && others.length === 0 ? texts.updated(only.rollout) : undefined;
 }
 
-/** The workloads among the objects that should keep running. */
-export function countedWorkloads(objects: Subjects['objects'], now: Snapshot): readonly Workload[] {
-  return now
-    .application()
-    .workloads.filter((each) => objects.has(each.ref) && !each.object.metadata.deletionTimestamp)
-    .filter((each) => isLasting(each) || wantedOf(each) === 0);
-}
-
 /** Workloads go by their pods, and other objects by their stored status. */
-function describeObjects(objects: Subjects['objects'], now: Snapshot): Parts {
+function describeObjects({ objects, workloads: told }: Standing, now: Snapshot): Parts {
   const app = now.application();
-  const told = countedWorkloads(objects, now);
   if (told.length === 0) return [statusHeading({ objects, machines: [] }, now)];
 
   const states = told.map((each) => workloadState(app, each));
@@ -190,74 +165,6 @@ function describeObjects(objects: Subjects['objects'], now: Snapshot): Parts {
   ];
 }
 
-export const effectsUntil = ({ effects }: Recording, now: Snapshot) =>
-  effects.filter(({ atMs }) => atMs <= now.atMs);
-
-/** What a fault has broken is that fault's outcome, and not a command's. An eviction and a rejection are history. */
-const problemsOfObjects = memoizeByIdentity((app: Application) =>
-  findProblems(app).filter(
-    ({ rule, object }) =>
-      !['evicted', 'refused'].includes(rule) &&
-      !['Node', 'Cluster'].includes(parseRef(object).kind),
-  ),
-);
-
-/** The worst problem of what a command wrote, and of the workloads that changed because of it. */
-export function findOwnProblem(effects: Recording['effects'], now: Snapshot): Problem | undefined {
-  const writes = effectsOf(effects, 'write');
-  const refs = writes.flatMap(({ actor, object = '', workload = '' }) =>
-    actor === 'user' ? [object, workload] : workload,
-  );
-
-  // A mere label or annotation can only be to blame for a problem that lies in a field.
-  const isBystander = writes.every(
-    ({ actor, data }) => actor !== 'user' || keepsDesiredState(data),
-  );
-
-  return problemsOf(problemsOfObjects(now.application()), [...new Set(refs)]).find(
-    ({ places }) => !isBystander || places.some(({ field }) => field.length > 0),
-  );
-}
-
-/** What a command's request waits for while it hangs, and after that, what its work waits for. */
-export function findWait(recording: Recording, now: Snapshot): Blocker | undefined {
-  const effects = effectsUntil(recording, now);
-  const isRunning = !effectsOf(effects, 'exit').some(({ data }) => data.isLast);
-  const attempt = isRunning ? findUnanswered(recording, now.atMs) : undefined;
-
-  return (attempt && findRequestBlocker(attempt, now)) ?? findBlockers(effects, now)[0];
-}
-
-/** A drain that is still running retries every eviction that a budget has refused. */
-export function describeBudgetWait(recording: Recording, now: Snapshot): Sentence | undefined {
-  const effects = effectsUntil(recording, now);
-  const refused = effectsOf(effects, 'rejection')
-    .filter(({ data }) => data.request.subresource === 'eviction' && data.code === 429)
-    .map(({ data }) => data.request);
-  if (refused.length === 0 || effectsOf(effects, 'exit').some(({ data }) => data.isLast))
-    return undefined;
-
-  const app = now.application();
-  const pods = app.catalog
-    .list('Pod')
-    .filter((pod) =>
-      refused.some((each) => each.namespace === pod.namespace && each.name === pod.name),
-    )
-    .filter(isAlive);
-  const workload = app.workloadOf(pods[0]);
-  const [budget] = workload ? budgetsOf(app, workload) : [];
-  const held = pods.filter((pod) => app.workloadOf(pod) === workload);
-
-  return (
-    budget &&
-    texts.budget({ names: shortList(held.map(({ name }) => shortPod(name))), budget: budget.name })
-  );
-}
-
-/** The workloads that a command has changed, or whose pods it has. */
-export const changedWorkloads = (recording: Recording, now: Snapshot): readonly Workload[] =>
-  countedWorkloads(findObjects({ effects: effectsUntil(recording, now) }, now), now);
-
 /** Undefined while there is nothing to say yet. */
 export function commandOutcome(
   story: Story,
@@ -265,8 +172,8 @@ export function commandOutcome(
   now: Snapshot,
 ): Sentence | undefined {
   const end = now.atMs >= (story.end?.atMs ?? 0) ? story.end : undefined;
-  const effects = effectsUntil(recording, now);
-  const objects = findObjects({ effects }, now);
+  const standing = standingOf(recording, now);
+  const { objects, budgetWait } = standing;
   const hasWaited = wasBlocked(story);
 
   // A rejection's chapter has the reason. If the rest of a file was stored, later chapters would bury that.
@@ -274,20 +181,23 @@ export function commandOutcome(
     ({ kind, atMs, highlighted }) =>
       atMs <= now.atMs && kind === 'rejection' && highlighted.includes('machine:laptop'),
   );
-  const isOfFile = effectsOf(effects, 'kubectl.loaded').length > 0;
+  const isOfFile = effectsOf(recording.effects, 'kubectl.loaded').length > 0;
   if (rejection && !hasWaited && (!end || (end.failure && isOfFile)))
     return end && objects.size === 0 ? texts.nothingStored() : rejection.sentence;
 
   // A chapter says where the work stopped, so this adds only what is in the way now.
-  const blocker = hasWaited ? findWait(recording, now) : undefined;
+  const { shortfall, blocker = shortfall } = hasWaited ? standing.wait : {};
   const obstacle = blocker && describeObstacle(blocker, now);
-  const budgetWait = describeBudgetWait(recording, now);
-  if (budgetWait !== undefined && obstacle === undefined) return budgetWait;
+  if (budgetWait !== undefined && obstacle === undefined)
+    return texts.budget({
+      budget: budgetWait.budget,
+      names: shortList(budgetWait.pods.map(shortPod)),
+    });
   if (objects.size > 0)
     return join([
       end?.failure,
-      ...describeObjects(objects, now),
-      findOwnProblem(effects, now)?.sentence ?? obstacle,
+      ...describeObjects(standing, now),
+      standing.problem?.sentence ?? obstacle,
       end?.skipped,
     ]);
 

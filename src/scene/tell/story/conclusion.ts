@@ -1,9 +1,8 @@
 // Stage 4 of a story: where its objects stand, open problems, and one thing to try next.
 import { joinSentences } from '#text/formats.ts';
 import { defineText, defineTexts, type Sentence } from '#text/text.ts';
-import { isReady } from '#api/core/pod-state.ts';
 import { sameJson } from '#lib/equality.ts';
-import { parseRef, refOf, type Ref } from '../../model/catalog.ts';
+import { parseRef, type Ref } from '../../model/catalog.ts';
 import { isUntrackedWrite } from '../../record/request.ts';
 import type { SummaryModel, SummaryRow } from '../../model/closeups/summary.ts';
 import type { TracedEvent } from '../../record/describe-event.ts';
@@ -14,7 +13,6 @@ import {
   effectsOf,
   isHelmRecord,
   machinesNamedBy,
-  versionsOf,
   type Effect,
 } from '../../judge/effects/effect.ts';
 import { hasLateWrite } from '../../judge/effects/unanswered.ts';
@@ -43,14 +41,11 @@ import {
   outputOf,
   wasStopped,
 } from '../../judge/effects/printed.ts';
-import type { ApiObject } from '#api/meta/object.ts';
-import { isUsersPod } from '../../model/closeups/match/nodes.ts';
-import { keepsDesiredState } from '../../judge/attribution/work.ts';
 import { needsRepair, type Blocker } from '../../judge/effects/blocker.ts';
 import { describeObstacle } from './explainers/blocked.ts';
-import { findBlockers } from '../../judge/find-blockers.ts';
+import { standingOf, type Input } from '../../judge/standing.ts';
 import { errorResult, waitingResult, requestResult } from './result.ts';
-import { statusesOf, statusHeading, type StoredObject, type Subjects } from './status.ts';
+import { statusesOf, statusHeading } from './status.ts';
 import { factsOf } from '../../model/facts/facts.ts';
 import { describeNodes } from '../../model/facts/node.ts';
 import type { Application } from '../../model/application.ts';
@@ -89,8 +84,6 @@ const offers = defineTexts('offer.fault', {
   undo: 'Undo the fault',
 });
 
-/** These problems belong to whoever owns the failed requests. */
-const symptomsOfTraffic = ['requests-fail', 'overloaded'];
 const maxProblems = 3;
 const unsettled = ['starting', 'updating', 'failing', 'failed'];
 
@@ -164,27 +157,6 @@ export function remedyOf(
 
 const hasUserWrite = (effects: readonly Effect[]): boolean =>
   effectsOf(effects, 'write').some(({ actor }) => actor === 'user');
-
-/** What the story's work waits for. That evicted pods wait for their node isn't a fault's result. */
-function findRestingPlace({ effects }: StoryContext, now: Snapshot): Blocker | undefined {
-  const isWrite = hasUserWrite(effects);
-  return findBlockers(effects, now).find(({ work }) => isWrite || work === 'detect');
-}
-
-/** The objects that the user asked for, except for those that the command deleted. */
-function findSubjects(effects: readonly Effect[]): readonly Ref[] {
-  const subjects = new Set<Ref>();
-  for (const { actor, object = '', data } of effects) {
-    if (data.type === 'kubectl.loaded')
-      for (const { kind, namespace, name } of data.objects)
-        subjects.add(refOf(kind, namespace, name));
-    if (actor !== 'user' || data.type !== 'write') continue;
-    if (data.action === 'delete' || data.isGone) subjects.delete(object);
-    else subjects.add(object);
-  }
-
-  return [...subjects];
-}
 
 /** The settings that a problem lies in, above what Kubernetes itself reports. */
 function settingsCloseUp(
@@ -271,46 +243,6 @@ function commandFailureOf({ effects, command }: StoryContext, { answer, drafts }
   return drafts.some(({ isFailure }) => isFailure) ? texts.unsuccessful() : undefined;
 }
 
-/** What the user wrote, and the nodes and workloads that changed because of the input. */
-export function findObjects(
-  { effects }: Pick<StoryContext, 'effects'>,
-  end: Snapshot,
-): Subjects['objects'] {
-  const writes = effectsOf(effects, 'write').filter((write) => !isHelmRecord(write));
-  const objects = new Map<Ref, StoredObject>();
-  const deleted = new Set(
-    writes.flatMap(({ object, data }) => (data.action === 'delete' || data.isGone ? object : [])),
-  );
-  const own = writes.filter(({ actor }) => actor === 'user');
-
-  for (const { object: ref = '', workload, pod, data } of own) {
-    const versions = end.versionsOf<ApiObject>(data.key);
-    const object = versions.findLast((each) => each.object !== undefined)?.object ?? data.object;
-    const isGone = versions.at(-1)?.object === undefined;
-
-    // If another input has replaced a pod, its workload stands for it.
-    const isReplaced =
-      isGone && pod !== undefined && isUsersPod(pod) && workload !== ref && !deleted.has(ref);
-    if (!isReplaced) objects.set(ref, { object, isGone });
-  }
-
-  // A kubelet also updates its Node when it has pulled an image, which is no result of a rollout.
-  const isNodeNews = (write: Effect<'write'>) => {
-    const { before, after } = versionsOf(write, 'Node');
-    const hasChanged = before === undefined || isReady(before) !== isReady(after);
-    return write.data.object.kind === 'Node' && (own.length === 0 || hasChanged);
-  };
-
-  for (const write of writes) {
-    const { workload: ref = '', pod } = write;
-    const isRelevant = pod === undefined ? isNodeNews(write) : isUsersPod(pod);
-    const entry = isRelevant && !objects.has(ref) ? end.application().catalog.find(ref) : undefined;
-    if (entry !== undefined) objects.set(ref, { object: entry.object, isGone: false });
-  }
-
-  return objects;
-}
-
 /** The machines of the story's faults or repairs that have no fault left. */
 function recoveredStatus({ effects }: StoryContext, now: Snapshot): Sentence | undefined {
   const machines = effectsOf(effects, 'fault').flatMap(({ data: { what }, place }) => {
@@ -337,7 +269,7 @@ function recoveredStatus({ effects }: StoryContext, now: Snapshot): Sentence | u
 function headingOf(story: StoryContext, { answer }: Outcome, end: Snapshot): Sentence {
   const { root, effects, command } = story;
   const machines = effectsOf(effects, 'fault').flatMap(machinesNamedBy);
-  const objects = findObjects(story, end);
+  const { objects } = standingOf(story, end);
 
   // `kubectl run --rm` leaves nothing behind but what it returned.
   if (answer !== undefined && [...objects.values()].every(({ isGone }) => isGone)) return answer;
@@ -489,24 +421,6 @@ function headlinesOf(problems: readonly Problem[]): readonly Sentence[] {
     .slice(0, maxProblems);
 }
 
-/**
- * A problem from before the command that lies in no field isn't its result, if it's a warning such
- * as an eviction, or if the command has changed only labels and annotations.
- */
-function isLeftOver(
-  { root, at, effects }: StoryContext,
-  { level, places, sentence }: Problem,
-): boolean {
-  if (places.some(({ field }) => field.length > 0)) return false;
-
-  const own = effectsOf(effects, 'write').filter(({ actor }) => actor === 'user');
-  const isBystander = own.length > 0 && own.every(({ data }) => keepsDesiredState(data));
-  if (level !== 'warning' && !isBystander) return false;
-
-  const earlier = findProblems(at(justBefore(root)).application(), 0);
-  return earlier.some((each) => sameJson(each.sentence, sentence));
-}
-
 function inspectEnd(story: StoryContext, endMs: number): EndState {
   const { effects } = story;
   const isFault = effects[0]?.data.type === 'fault';
@@ -514,7 +428,8 @@ function inspectEnd(story: StoryContext, endMs: number): EndState {
   const app = snapshot.application();
   const problems = findProblems(app, 0);
 
-  const written = findSubjects(effects);
+  const standing = standingOf(story, snapshot);
+  const written = standing.subjects;
   const isUnsettled = app.workloads
     .filter(({ ref }) => written.includes(ref))
     .some(
@@ -523,32 +438,10 @@ function inspectEnd(story: StoryContext, endMs: number): EndState {
         findOpenProbe(app, each) === 'failing',
     );
   const touched = effectsOf(effects, 'write').flatMap(({ workload }) => workload ?? []);
-  // Whatever is in a deleted namespace is meant to stop working.
-  const lasting = [...new Set([...written, ...touched])].filter((ref) => {
-    const namespace = app.catalog.get('Namespace', '', parseRef(ref).namespace);
-    return written.includes(ref) || namespace?.object.metadata.deletionTimestamp === undefined;
-  });
-
-  const isOwn = (problem: Problem) =>
-    symptomsOfTraffic.includes(problem.rule)
-      ? !isOthersOutage(story, snapshot)
-      : !isLeftOver(story, problem);
-  const ownProblems = isFault ? [] : problemsOf(problems, lasting).filter(isOwn);
+  const ownProblems = isFault ? [] : standing.ownProblems(problems);
   const readProblems = problemsOf(problems, findRead(effects, app));
 
   return { snapshot, problems, isFault, isUnsettled, touched, ownProblems, readProblems };
-}
-
-/** Whether another input is known to have caused the requests lost during the story. */
-function isOthersOutage({ root, effects }: StoryContext, end: Snapshot): boolean {
-  const roots = [root.id, ...effectsOf(effects, 'fault').map(({ event }) => event)];
-  const all = end
-    .application()
-    .observed.lostRequests(end.atMs - root.atMs)
-    .filter(({ visitors }) => end.isShown(visitors));
-
-  const culprits = all.flatMap(({ culprit }) => culprit || []);
-  return culprits.length > 0 && !culprits.some((culprit) => roots.includes(culprit));
 }
 
 function summarize(
@@ -605,13 +498,15 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
   const { snapshot } = end;
   const skipped = describeSkipped(story, snapshot);
   const error = skipped ? undefined : commandFailureOf(story, outcome);
-  const blocker = error === undefined ? findRestingPlace(story, snapshot) : undefined;
+  const { blocker, shortfall } = error === undefined ? standingOf(story, snapshot).wait : {};
   const hasProblem = end.ownProblems.length > 0 || end.isUnsettled;
-  const isFailure = error !== undefined || (blocker === undefined && hasProblem);
+  const isFailure = error !== undefined || ((blocker ?? shortfall) === undefined && hasProblem);
 
   const summary = summarize(story, outcome, end, isFailure);
   const change =
-    end.isFault || isFailure || blocker ? undefined : findChangedState(story, snapshot);
+    end.isFault || isFailure || blocker || shortfall
+      ? undefined
+      : findChangedState(story, snapshot);
   const remedy = remedyOf(story, endMs, blocker);
   const stop = error || wasStopped(story.command) ? findStop(story) : undefined;
   const next = remedy ?? remedyOf(story, endMs, stop?.data) ?? nextOfferOf(outcome, end);
@@ -646,9 +541,9 @@ function findStop({ effects }: StoryContext): Effect<'blocked'> | undefined {
 }
 
 /** Whether everything that a command changed was up at this moment. */
-export function hasSucceeded(story: Pick<StoryContext, 'effects'>, moment: Snapshot): boolean {
+export function hasSucceeded(story: Input, moment: Snapshot): boolean {
   const statuses = hasUserWrite(story.effects)
-    ? statusesOf(findObjects(story, moment), moment)
+    ? statusesOf(standingOf(story, moment).objects, moment)
     : [];
 
   return statuses.length > 0 && statuses.every(({ isSettled }) => isSettled);
@@ -667,7 +562,7 @@ export function withCurrentOffers(told: Story, story: StoryContext, nowMs: numbe
       : offer;
 
   // A command that has come to rest may get past its obstacle without a repair, such as by an eviction.
-  const blocker = !isFault && end && told.remedy ? findRestingPlace(story, now) : undefined;
+  const blocker = !isFault && end && told.remedy ? standingOf(story, now).wait.blocker : undefined;
   const remedy = isFault || end ? remedyOf(story, nowMs, blocker) : stillNeeded(told.remedy);
   const hasRecovered =
     told.hasFailed && end?.failure === undefined && wasBlocked(told) && hasSucceeded(story, now);

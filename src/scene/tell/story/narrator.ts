@@ -250,7 +250,10 @@ export class Narrator {
 
     const { outages, epochMs } = sources.at({ atMs }).infrastructure;
     const hasNewFault = outages.some(({ sinceMs }) => sinceMs - epochMs >= checkedMs);
-    return hasNewFault && hasSucceeded({ effects }, sources.at({ atMs: checkedMs }));
+    return (
+      hasNewFault &&
+      hasSucceeded({ root: this.recording.root, effects }, sources.at({ atMs: checkedMs }))
+    );
   }
 
   /** The time of the first effect whose burst hasn't ended yet. */

@@ -12,6 +12,7 @@ import { podTile } from '../../model/closeups/pod-tile.ts';
 import { shortList, shortMachine } from '../../record/names.ts';
 import { parseRef, type Ref } from '../../model/catalog.ts';
 import type { Snapshot } from '../../model/snapshot.ts';
+import type { StoredObject } from '../../judge/standing.ts';
 import { nameOf } from './explainer.ts';
 import { stateOf } from './states/states.ts';
 import { usersFirst } from '../../model/subject.ts';
@@ -32,12 +33,6 @@ const texts = defineTexts('end.status', {
     other: '{{names, Pods}} each report {{status}}.',
   },
 });
-
-/** An object at the story's end, or its last version if it's gone. */
-export interface StoredObject {
-  readonly object: ApiObject;
-  readonly isGone: boolean;
-}
 
 /** What the heading is about. */
 export interface Subjects {

@@ -11,6 +11,7 @@ import {
   objectsOf,
   type StoryContext,
 } from '../explainer.ts';
+import { referencesOf } from '../../../model/relations.ts';
 import { shortPod } from '../../../record/names.ts';
 import {
   ofFailedProbe,
@@ -41,6 +42,8 @@ const texts = defineTexts('explain.container-life', {
   },
   aboutRestart: 'A **restart** keeps the pod, with its name and volumes. The container is new.',
   backsOff: 'The kubelet waits {{seconds, second|seconds}} before retrying {{pod, pods}}.',
+  awaitsRetry:
+    'The change reaches {{pod, pods}} at the next retry, after a backoff of {{seconds, second|seconds}}.',
   aboutBackoff: 'In **{{status}}**, the wait doubles after each failure, up to five minutes.',
   stops: 'The kubelet tells {{names, pods}} to shut down within {{seconds, second|seconds}}.',
   preStop: 'The kubelet runs the preStop hook of {{names, pods}}.',
@@ -71,6 +74,21 @@ const isDeleted = ({ pod, object, event }: Effect, { effects }: StoryContext): b
     ));
 const isLive = (effect: Effect, story: StoryContext) =>
   effect.pod !== undefined && !isDeleted(effect, story);
+
+/** Whether the user has written something that this pod uses, which it hasn't been started with yet. */
+function isOlderThanItsConfiguration({ pod, object }: Effect, effects: readonly Effect[]): boolean {
+  const used = pod ? referencesOf(pod).map(({ target }) => target) : [];
+  const isWritten = effectsOf(effects, 'write').some(
+    (each) => each.actor === 'user' && !each.data.isGone && used.includes(each.object ?? ''),
+  );
+
+  return isWritten && !effects.some((each) => each.object === object && isAttempt(each));
+}
+
+const isAttempt = ({ data }: Effect): boolean =>
+  data.type === 'write'
+    ? data.action === 'create'
+    : /^kubelet\.(container-started|pulling)/.test(data.type);
 
 export const probeFailure = defineExplainer({
   name: 'probe-failure',
@@ -194,12 +212,13 @@ export const backOff = defineExplainer({
   kind: 'stop',
   matches: isLive,
   key: ({ data }) => data.what,
-  *explain([effect]) {
+  *explain([effect], { effects }) {
     const { what: status, delayMs, pod } = effect.data;
+    const text = isOlderThanItsConfiguration(effect, effects) ? texts.awaitsRetry : texts.backsOff;
     yield {
       at: effect,
       beat: status === 'CrashLoopBackOff' ? 'restart' : 'kubelet',
-      sentence: texts.backsOff({ seconds: delayMs / 1000, pod: shortPod(pod) }),
+      sentence: text({ seconds: delayMs / 1000, pod: shortPod(pod) }),
       about: texts.aboutBackoff({ status }),
       closeUp: status === 'CrashLoopBackOff' ? 'life' : 'start',
     };

@@ -17,8 +17,7 @@ const texts = defineTexts('state.workloads', {
   Failed: "{{name}} failed on {{node}}, and won't be restarted.",
   aboutEnded: 'A **finished pod** uses no CPU or memory. It stays listed until it is deleted.',
   aboutRestarts: "The kubelet has **restarted** this pod's containers {{count, time|times}}.",
-  aboutOwned:
-    'Its **owner**, {{kind}} {{name}}, decides whether to replace this pod if it is deleted.',
+  aboutOwned: 'Its **owner**, {{kind}} {{name}}, replaces this pod if you delete it.',
   aboutBare: "This pod has no **owner**. Nothing replaces it if it's deleted or its node fails.",
   aboutStatic: 'This is a **static pod**. The kubelet runs it from a file on the node.',
   pods: '{{kind}} {{name}} has {{count, ready pod|ready pods}}.',
@@ -53,7 +52,9 @@ function aboutPod({ metadata, status }: Pod) {
   const { kind = '', name = '' } = owners.find(({ controller }) => controller) ?? {};
   const isMirror = metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
   if (kind === 'Node' && isMirror) return texts.aboutStatic();
-  return replacingKinds.includes(kind) ? texts.aboutOwned({ kind, name }) : kindTerms.Pod();
+  return replacingKinds.includes(kind) && !metadata.deletionTimestamp
+    ? texts.aboutOwned({ kind, name })
+    : kindTerms.Pod();
 }
 
 /** Says so if one of the pod's containers only pretends to run its image. Ours have no real one. */

@@ -23,7 +23,7 @@ const texts = defineTexts('problem.surprising-value', {
     '`{{variable}}` refers to `$({{later}})`, which is defined after it, but only earlier definitions are expanded. Move `{{later}}` up.',
   staleTitle: '{{name}} started before {{source}} was updated',
   stale:
-    '{{kind}} `{{source}}` was updated after container `{{container}}` started. Environment variables and `subPath` mounts keep their old values until a restart.',
+    '{{kind}} `{{source}}` was updated after container `{{container}}` started. If that changed a value, environment variables and `subPath` mounts get it only after a restart.',
 });
 
 function* checkVariables({ catalog }: Application, workload: Workload): Iterable<Finding> {

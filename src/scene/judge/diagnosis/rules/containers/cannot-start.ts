@@ -1,6 +1,7 @@
 // The kubelet or the runtime cannot create or start a container.
 import { defineTexts } from '#text/text.ts';
-import type { ContainerStatus } from '#api/generated/core-v1.ts';
+import { valueAt } from '#lib/value-at.ts';
+import type { ConfigMapVolumeSource, ContainerStatus } from '#api/generated/core-v1.ts';
 import {
   closeUpOfPod,
   setField,
@@ -15,10 +16,10 @@ import { explainSystemError } from '../../system-errors.ts';
 const texts = defineTexts('problem.cannot-start', {
   title: '{{name}} can’t start',
   usual: 'Container `{{container}}` in `{{name}}` can’t start: `{{message}}`',
-  mode: 'Container `{{container}}` runs a file from a volume, but the file isn’t executable. Set the volume’s `defaultMode` to `0755`.',
+  mode: 'Container `{{container}}` runs a file from a volume, but the file isn’t executable. Set the volume’s `{{field}}` to `0755`.',
 });
 
-/** The `defaultMode` field of the ConfigMap or Secret volume that holds a non-executable file. */
+/** The field that gives a file of a ConfigMap or Secret volume its mode, unless that is executable. */
 function findModeField({ workload, container }: RunningContainer, message: string) {
   const path = /^exec: "([^"]+)": permission denied/.exec(message)?.[1];
   const mount = container.volumeMounts?.find(({ mountPath }) => path?.startsWith(mountPath));
@@ -28,7 +29,19 @@ function findModeField({ workload, container }: RunningContainer, message: strin
     (key) => volumes[index]?.[key],
   );
 
-  return source && [...workload.template, 'spec', 'volumes', index, source, 'defaultMode'];
+  if (source === undefined || mount === undefined) return undefined;
+
+  const base = [...workload.template, 'spec', 'volumes', index, source];
+  const { items = [] } = (valueAt(workload.object, base) ?? {}) as ConfigMapVolumeSource;
+  const file = [mount.subPath ?? '', path?.slice(mount.mountPath.length)]
+    .join('/')
+    .replace(/^\/+|\/+$/g, '')
+    .replace(/\/+/g, '/');
+  // An item's own mode overrides the volume's.
+  const at = items.findIndex((item) => item.path === file && item.mode !== undefined);
+  const field = [...base, ...(at < 0 ? ['defaultMode'] : ['items', at, 'mode'])];
+
+  return Number(valueAt(workload.object, field) ?? 0) & 0o111 ? undefined : field;
 }
 
 function fieldBlamedBy(message: string): 'command' | 'volumeMounts' | 'securityContext' | 'name' {
@@ -68,7 +81,10 @@ export const cannotStart: Rule = {
         yield {
           ...common,
           title: texts.title({ name: workload.name }),
-          sentence: texts.mode({ container: container.name }),
+          sentence: texts.mode({
+            container: container.name,
+            field: mode.at(-1) === 'mode' ? `items[${mode.at(-2)}].mode` : 'defaultMode',
+          }),
           evidence: { source: 'status', text: message },
           field: mode,
           repair: setField(workload, mode, 0o755),

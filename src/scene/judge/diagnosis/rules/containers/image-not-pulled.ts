@@ -80,6 +80,7 @@ export const imageNotPulled: Rule = {
       const isQuoted = /^(usual|denied)$/.test(cause) && !isMisspelt && outages.length === 0;
       yield {
         about: workload,
+        pod,
         field: [...field, 'image'],
         title: texts.title({ name }),
         sentence: isMisspelt ? texts.meant({ name, image, meant }) : texts[cause]({ name, image }),

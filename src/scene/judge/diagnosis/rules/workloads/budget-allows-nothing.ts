@@ -10,6 +10,7 @@ const texts = defineTexts('problem.budget-allows-nothing', {
   title: 'A PodDisruptionBudget blocks node drains',
   usual:
     'PodDisruptionBudget `{{name}}` requires {{desired, available pod|available pods}} and covers only {{count}}. That leaves none for a drain to evict.',
+  never: 'PodDisruptionBudget `{{name}}` allows no evictions, however many pods it covers.',
   overlap:
     'PodDisruptionBudgets `{{name}}` and `{{other}}` both select `{{workload}}`. A pod with more than one budget can’t be evicted.',
 });
@@ -41,11 +42,15 @@ export const budgetAllowsNothing: Rule = {
         'spec',
         budget.object.spec?.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable',
       ];
+      const { minAvailable, maxUnavailable } = budget.object.spec ?? {};
+      const isFixed = minAvailable === '100%' || /^0%?$/.test(String(maxUnavailable));
       if (count > 0 && desiredHealthy >= count && isOwn(budget))
         yield {
           about: budget,
           title: texts.title(),
-          sentence: texts.usual({ name: budget.name, count, desired: desiredHealthy }),
+          sentence: isFixed
+            ? texts.never({ name: budget.name })
+            : texts.usual({ name: budget.name, count, desired: desiredHealthy }),
           settings: ofBudget(budget),
           field,
         };

@@ -11,6 +11,9 @@ const texts = defineTexts('problem.pods-refused', {
   title: '{{name}} can’t create pods',
   deletedTitle: 'Namespace {{namespace}} is being deleted',
   usual: '{{kind}} `{{name}}` exists, but the API server rejected a new pod: `{{message}}`',
+  retryTitle: '{{name}} is waiting for its controller to retry',
+  retry:
+    '{{kind}} `{{name}}` was missing, and now exists. The controller waits longer after each failure, so its next try can take minutes.',
   webhook:
     '{{kind}} `{{name}}` calls Service `{{service}}` to check new pods, and that call failed. Repair the Service, or delete the configuration',
   defaults: 'LimitRange `{{name}}` sets defaults or bounds for resources in this namespace',
@@ -39,6 +42,16 @@ function findRefuser(app: Application, { namespace }: Workload, message: string)
   return undefined;
 }
 
+/** The object that the message calls missing, if it has been created since. */
+function findRepaired({ catalog }: Application, { object }: Workload, message: string) {
+  const missing = /(\w+) "([^"]+)" not found|no (\w+) with name (\S+) was found/.exec(message);
+  const [kind, name] = missing?.slice(1).filter((each) => each !== undefined) ?? [];
+
+  return referencesOf(object)
+    .flatMap(({ target }) => catalog.find(target) ?? [])
+    .find((each) => each.name === name && each.kind.toLowerCase() === kind?.toLowerCase());
+}
+
 export const podsRefused: Rule = {
   name: 'pods-refused',
   level: 'broken',
@@ -49,8 +62,16 @@ export const podsRefused: Rule = {
       const message = creationFailure(app, workload);
       if (message === undefined) continue;
 
-      const refuser = findRefuser(app, workload, message);
       const { name, namespace } = workload;
+      const commands = [kubectl('get events --field-selector reason=FailedCreate', workload)];
+      const repaired = findRepaired(app, workload, message);
+      if (repaired !== undefined) {
+        const sentence = texts.retry({ kind: repaired.kind, name: repaired.name });
+        yield { about: workload, title: texts.retryTitle({ name }), sentence, commands };
+        continue;
+      }
+
+      const refuser = findRefuser(app, workload, message);
       const isDeleted = isBeingDeleted(app, namespace);
       yield {
         about: workload,
@@ -60,7 +81,7 @@ export const podsRefused: Rule = {
         sentence: texts.usual({ kind: workload.kind, name, message }),
         field: [...workload.template, 'spec'],
         against: refuser?.place,
-        commands: [kubectl('get events --field-selector reason=FailedCreate', workload)],
+        commands,
       };
     }
   },

@@ -1,0 +1,238 @@
+// Where one input stands at one moment. It covers only what the input changed, and what its work waits
+// for. The badge, the outcome, a story's end and a figure's last caption are four wordings of it.
+import { isReady } from '#api/core/pod-state.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import { sameJson } from '#lib/equality.ts';
+import { memoizeByIdentity } from '#lib/memoize.ts';
+import { isAlive, isLasting, wantedOf, type Workload } from '../model/application.ts';
+import { budgetsOf } from '../model/apps/cards.ts';
+import { parseRef, refOf, type Ref } from '../model/catalog.ts';
+import { isUsersPod } from '../model/closeups/match/nodes.ts';
+import type { Snapshot } from '../model/snapshot.ts';
+import { isRollingOut, keepsDesiredState } from './attribution/work.ts';
+import { findProblems } from './diagnosis/find-problems.ts';
+import { problemsOf, type Problem } from './diagnosis/problem.ts';
+import type { Blocker } from './effects/blocker.ts';
+import { effectsOf, isHelmRecord, versionsOf } from './effects/effect.ts';
+import type { Effect, Recording } from './effects/effect.ts';
+import { findUnanswered } from './effects/unanswered.ts';
+import { findBlockers, findRequestBlocker } from './find-blockers.ts';
+
+/** An object at the moment, or its last version if it's gone. */
+export interface StoredObject {
+  readonly object: ApiObject;
+  readonly isGone: boolean;
+}
+
+/** An input's recording, or the part of it that a story has told. */
+export interface Input extends Pick<Recording, 'root' | 'attempts'> {
+  readonly effects: readonly Effect[];
+}
+
+/** These problems belong to whoever owns the failed requests. */
+const symptomsOfTraffic = ['requests-fail', 'overloaded'];
+
+const settledProblemsIn = memoizeByIdentity((now: Snapshot) => findProblems(now.application()));
+
+/** What the user wrote, and the nodes and workloads that changed because of the input. */
+function findObjects(effects: readonly Effect[], end: Snapshot): ReadonlyMap<Ref, StoredObject> {
+  const writes = effectsOf(effects, 'write').filter((write) => !isHelmRecord(write));
+  const objects = new Map<Ref, StoredObject>();
+  const deleted = new Set(
+    writes.flatMap(({ object, data }) => (data.action === 'delete' || data.isGone ? object : [])),
+  );
+  const own = writes.filter(({ actor }) => actor === 'user');
+
+  for (const { object: ref = '', workload, pod, data } of own) {
+    const versions = end.versionsOf<ApiObject>(data.key);
+    const object = versions.findLast((each) => each.object !== undefined)?.object ?? data.object;
+    const isGone = versions.at(-1)?.object === undefined;
+
+    // If another input has replaced a pod, its workload stands for it.
+    const isReplaced =
+      isGone && pod !== undefined && isUsersPod(pod) && workload !== ref && !deleted.has(ref);
+    if (!isReplaced) objects.set(ref, { object, isGone });
+  }
+
+  // A kubelet also updates its Node when it has pulled an image, which is no result of a rollout.
+  const isNodeNews = (write: Effect<'write'>) => {
+    const { before, after } = versionsOf(write, 'Node');
+    const hasChanged = before === undefined || isReady(before) !== isReady(after);
+    return write.data.object.kind === 'Node' && (own.length === 0 || hasChanged);
+  };
+
+  for (const write of writes) {
+    const { workload: ref = '', pod } = write;
+    const isRelevant = pod === undefined ? isNodeNews(write) : isUsersPod(pod);
+    const entry = isRelevant && !objects.has(ref) ? end.application().catalog.find(ref) : undefined;
+    if (entry !== undefined) objects.set(ref, { object: entry.object, isGone: false });
+  }
+
+  return objects;
+}
+
+/** The objects that the user asked for, except for those that the command deleted. */
+function findSubjects(effects: readonly Effect[]): readonly Ref[] {
+  const subjects = new Set<Ref>();
+  for (const { actor, object = '', data } of effects) {
+    if (data.type === 'kubectl.loaded')
+      for (const { kind, namespace, name } of data.objects)
+        subjects.add(refOf(kind, namespace, name));
+    if (actor !== 'user' || data.type !== 'write') continue;
+    if (data.action === 'delete' || data.isGone) subjects.delete(object);
+    else subjects.add(object);
+  }
+
+  return [...subjects];
+}
+
+/** Each part is computed when it's asked for, because most entries need few of them in a frame. */
+export class Standing {
+  private readonly effects: readonly Effect[];
+  private found: ReadonlyMap<Ref, StoredObject> | undefined;
+
+  constructor(
+    private readonly input: Input,
+    private readonly now: Snapshot,
+  ) {
+    this.effects = input.effects.filter(({ atMs }) => atMs <= now.atMs);
+  }
+
+  /** What the user wrote, and the nodes and workloads that changed because of that. */
+  get objects(): ReadonlyMap<Ref, StoredObject> {
+    return (this.found ??= findObjects(this.effects, this.now));
+  }
+
+  /** The objects that the user asked for and didn't delete, also those that were unchanged. */
+  get subjects(): readonly Ref[] {
+    return findSubjects(this.effects);
+  }
+
+  /** The workloads among `objects` that should keep running. */
+  get workloads(): readonly Workload[] {
+    return this.now
+      .application()
+      .workloads.filter(
+        ({ ref, object }) => this.objects.has(ref) && !object.metadata.deletionTimestamp,
+      )
+      .filter((each) => isLasting(each) || wantedOf(each) === 0);
+  }
+
+  /** Those of `all` that lie in what the input wrote or changed, and aren't another input's. */
+  ownProblems(all: readonly Problem[]): readonly Problem[] {
+    const { subjects } = this;
+    const { catalog } = this.now.application();
+    // Whatever is in a deleted namespace is meant to stop working.
+    const touched = effectsOf(this.effects, 'write')
+      .flatMap(({ workload }) => workload ?? [])
+      .filter(
+        (ref) =>
+          !catalog.get('Namespace', '', parseRef(ref).namespace)?.object.metadata.deletionTimestamp,
+      );
+
+    return problemsOf(all, [...new Set([...subjects, ...touched])]).filter((problem) =>
+      symptomsOfTraffic.includes(problem.rule) ? !this.isOthersOutage() : !this.isLeftOver(problem),
+    );
+  }
+
+  /** The worst of those. What a fault has broken is that fault's, and an eviction and a rejection are history. */
+  get problem(): Problem | undefined {
+    const current = settledProblemsIn(this.now).filter(
+      ({ rule, object }) =>
+        !['evicted', 'refused'].includes(rule) &&
+        !['Node', 'Cluster'].includes(parseRef(object).kind),
+    );
+
+    return this.ownProblems(current)[0];
+  }
+
+  /**
+   * `blocker` is what the command's request waits for while it hangs, and after that, what its work waits
+   * for. `shortfall` only explains why a workload that has all it asked for still lacks a Ready pod.
+   */
+  get wait(): { readonly blocker?: Blocker | undefined; readonly shortfall?: Blocker | undefined } {
+    const { input, effects, now } = this;
+    const attempt = this.isRunning ? findUnanswered(input, now.atMs) : undefined;
+    const ofRequest = attempt && findRequestBlocker(attempt, now);
+    if (ofRequest !== undefined) return { blocker: ofRequest };
+
+    // That evicted pods wait for their node isn't a fault's result.
+    const isWrite = effectsOf(effects, 'write').some(({ actor }) => actor === 'user');
+    const isFault = !isWrite && effects[0]?.data.type === 'fault';
+    const all = findBlockers(effects, now).filter(({ work }) => !isFault || work === 'detect');
+    const blocker = all.find((each) => this.isHeldUpBy(each));
+    return blocker ? { blocker } : { shortfall: all[0] };
+  }
+
+  /** The budget that a drain waits for, with its pods. A drain retries every refused eviction while it runs. */
+  get budgetWait(): { readonly budget: string; readonly pods: readonly string[] } | undefined {
+    const refused = effectsOf(this.effects, 'rejection')
+      .filter(({ data }) => data.request.subresource === 'eviction' && data.code === 429)
+      .map(({ data }) => data.request);
+    if (refused.length === 0 || !this.isRunning) return undefined;
+
+    const app = this.now.application();
+    const pods = app.catalog
+      .list('Pod')
+      .filter((pod) =>
+        refused.some((each) => each.namespace === pod.namespace && each.name === pod.name),
+      )
+      .filter(isAlive);
+    const workload = app.workloadOf(pods[0]);
+    const [budget] = workload ? budgetsOf(app, workload) : [];
+    const held = pods.filter((pod) => app.workloadOf(pod) === workload);
+
+    return budget && { budget: budget.name, pods: held.map(({ name }) => name) };
+  }
+
+  private get isRunning(): boolean {
+    return !effectsOf(this.effects, 'exit').some(({ data }) => data.isLast);
+  }
+
+  /** An earlier pod on a lost node holds up only a workload that has yet to create or replace others. */
+  private isHeldUpBy({ work, objects }: Blocker): boolean {
+    const isUnfinished = (workload: Workload) =>
+      isRollingOut(workload.object) || workload.pods.filter(isAlive).length < wantedOf(workload);
+
+    return (
+      work !== 'report' ||
+      this.workloads.some(
+        (each) => each.pods.some(({ ref }) => objects.includes(ref)) && isUnfinished(each),
+      )
+    );
+  }
+
+  /**
+   * A problem from before the input isn't its result if it's only a warning, unless it lies in a field of
+   * what the user wrote. After a change to mere labels, nor is any problem that lies in no field.
+   */
+  private isLeftOver(problem: Problem): boolean {
+    const own = effectsOf(this.effects, 'write').filter(({ actor }) => actor === 'user');
+    const written = [...this.subjects, ...own.flatMap(({ workload }) => workload ?? [])];
+    const isInField = problem.places.some(({ field }) => field.length > 0);
+    const isBystander = own.length > 0 && own.every(({ data }) => keepsDesiredState(data));
+    const isSuspect =
+      problem.level === 'warning'
+        ? isInField && problemsOf([problem], written).length > 0
+        : isInField || !isBystander;
+    if (isSuspect) return false;
+
+    const before = this.now.at(this.input.root.atMs - 0.001).application();
+    return findProblems(before, 0).some(({ sentence }) => sameJson(sentence, problem.sentence));
+  }
+
+  /** Whether another input is known to have caused the requests that were lost since this one. */
+  private isOthersOutage(): boolean {
+    const { input, effects, now } = this;
+    const roots = [input.root.id, ...effectsOf(effects, 'fault').map(({ event }) => event)];
+    const culprits = now
+      .application()
+      .observed.lostRequests(now.atMs - input.root.atMs)
+      .filter(({ visitors }) => now.isShown(visitors))
+      .flatMap(({ culprit }) => culprit || []);
+
+    return culprits.length > 0 && !culprits.some((culprit) => roots.includes(culprit));
+  }
+}
+
+export const standingOf = (input: Input, moment: Snapshot): Standing => new Standing(input, moment);
