@@ -33,7 +33,7 @@ it('tells a bare pod from one that a controller replaces', () => {
     'life',
   ]);
   expect(describe('Pod/shop/db-0', history)?.[1]).toBe(
-    'Its **owner**, StatefulSet db, decides whether to replace this pod if it is deleted.',
+    'Its **owner**, StatefulSet db, replaces this pod if you delete it.',
   );
 });
 

@@ -290,7 +290,7 @@ describe('a surprising value', () => {
   it('has changed since the container started', () =>
     expect(changed(reads('settings')).report).toMatchInlineSnapshot(`
       "note surprising-value: web started before settings was updated
-      ConfigMap \`settings\` was updated after container \`app\` started. Environment variables and \`subPath\` mounts keep their old values until a restart.
+      ConfigMap \`settings\` was updated after container \`app\` started. If that changed a value, environment variables and \`subPath\` mounts get it only after a restart.
       at: Deployment/team/web POD.containers.0
       run: kubectl describe configmap settings -n team"
     `));
