@@ -158,8 +158,7 @@ export class Standing {
 
     // That evicted pods wait for their node isn't a fault's result.
     const isWrite = effectsOf(effects, 'write').some(({ actor }) => actor === 'user');
-    const isFault = !isWrite && effects[0]?.data.type === 'fault';
-    const all = findBlockers(effects, now).filter(({ work }) => !isFault || work === 'detect');
+    const all = findBlockers(effects, now).filter(({ work }) => isWrite || work === 'detect');
     const blocker = all.find((each) => this.isHeldUpBy(each));
     return blocker ? { blocker } : { shortfall: all[0] };
   }

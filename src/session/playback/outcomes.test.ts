@@ -24,10 +24,16 @@ function open(run: Run = { ...shopRun(), inputs: [] }) {
       closeUp,
       workloads = [],
       results = {},
+      lostData = {},
     } = new Outcomes(live.scene).take(moment) ?? {};
     const rows = workloads.map(({ name, state }) => `${name}: ${say('en', state)}. `).join('');
     const badges = Object.values(results).map((badge) => badge && say('en', badge.label));
-    return { badges, text: sentence && rows + say('en', sentence), ...closeUp };
+    return {
+      badges,
+      lostData: Object.values(lostData),
+      text: sentence && rows + say('en', sentence),
+      ...closeUp,
+    };
   };
 
   /** Performs the action, if there is one, and returns what is shown this much later. */
@@ -160,4 +166,59 @@ it("keeps a deleted Service's problem beside a lost worker, and blames its succe
   expect(
     activity.all.at(-1)?.costs?.map(({ failed, isMeanwhile }) => failed > 0 && !isMeanwhile),
   ).toEqual([true]);
+});
+
+it("leaves another input's trouble out of a fault's outcome, and never reassures above it", () => {
+  const { after } = open(shopRun());
+  after(15);
+  expect(after(30, 'off m1-k8s').text).toMatch(/All 6 pods .* are Ready.$/);
+
+  after(15, 'kubectl -n shop delete service cart');
+  expect(after(30, 'on m1-k8s').text).not.toMatch(/pods/);
+});
+
+it("gives a scale and a taint only what they changed, and not what they're near", () => {
+  const { bench, after } = open();
+  after(70, 'off w1-k8s');
+  expect(after(15, 'kubectl -n shop scale deployment cart --replicas=2').badges.at(-1)).toBe(
+    '1/2 Ready',
+  );
+
+  after(30, 'on w1-k8s');
+  bench.run('kubectl -n shop create pdb cart --selector=app=cart --max-unavailable=0');
+  after(10);
+  expect(after(30, 'kubectl taint node w1-k8s a=b:NoExecute').text).not.toContain('Budget');
+});
+
+it('keeps the data that an entry lost, once a later entry is open', () => {
+  const { bench, after } = open(newRun('default'));
+  bench.run('kubectl create deployment db --image=postgres:16');
+  bench.run('kubectl set env deployment db POSTGRES_PASSWORD=secret');
+  expect(after(60).lostData).toEqual([]);
+
+  after(30, 'kubectl delete pod -l app=db');
+  expect(after(5, 'kubectl create configmap other').lostData).toEqual(['db']);
+});
+
+it.each([
+  [
+    ['kubectl -n kube-system scale deployment coredns --replicas=0', 'off w3-k8s'],
+    [true, false],
+  ],
+  [
+    [
+      `kubectl -n shop patch configmap web-config -p '{"data":{"CART_ADDR":"cart:6380"}}'`,
+      'kubectl -n shop set image deployment/web web=ngnix',
+      'kubectl -n shop rollout undo deployment/web',
+      'kubectl -n shop rollout restart deployment/web',
+    ],
+    [true, false, false, false],
+  ],
+])('of %j, these lose requests: %j', (actions, expected) => {
+  const { activity, after } = open(shopRun());
+  after(15);
+  for (const action of actions) after(25, action);
+
+  const entries = activity.all.slice(-actions.length);
+  expect(entries.map(({ costs = [] }) => costs.some(({ failed }) => failed > 0))).toEqual(expected);
 });

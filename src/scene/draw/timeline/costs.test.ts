@@ -110,7 +110,7 @@ it('gives a label neither the cost nor the problem of an outage of DNS', () => {
   expect([label?.costs, label?.result?.tone]).toEqual([undefined, 'good']);
 });
 
-it('mentions that the shop lost no request only if an input stopped one of its pods', () => {
+it('mentions that a Service lost no request only if an input stopped a pod in its namespace', () => {
   const bench = new Workbench(shopRun());
   bench.run('kubectl create deployment site --image=nginx');
   for (const target of ['deployment site', 'deployment web -n shop']) {
@@ -124,13 +124,16 @@ it('mentions that the shop lost no request only if an input stopped one of its p
   expect(restarts.map(({ costs }) => costs?.[0]?.failed)).toEqual([undefined, 0]);
 });
 
-it("speaks of the user's app beside the shop, and says the same after a replay", () => {
+it('speaks of each visited app, and says the same after a replay', () => {
   const { live, entries } = play(['off w2-k8s'], new Workbench(shopRun()));
-  expect(entries[0]?.costs?.map(({ service }) => service)).toEqual(['site']);
+  expect(entries[0]?.costs?.map(({ service }) => service)).toEqual(['web', 'site']);
   expect(entries[0]?.steps.map(({ sentence }) => say('en', sentence)).join()).toMatch(
     /Service site has 1 of its 3 endpoints/,
   );
-  expect(timelineOf(live).requests.map(({ id }) => id)).toEqual(['requests/default/site']);
+  expect(timelineOf(live).requests.map(({ id }) => id)).toEqual([
+    'requests/shop/web',
+    'requests/default/site',
+  ]);
 
   const replay = new LiveRun(openCluster, live.run);
   replay.advance(live.nowMs);

@@ -2,7 +2,7 @@
 // `request-owners.ts` has already decided which input, if any, is to blame for each failed request.
 // For each visited Service, an input can get:
 // 1. the failures that it's blamed for,
-// 2. a cost of zero, if it stopped pods or injected a fault and every request still succeeded,
+// 2. a cost of zero, if it stopped pods in that namespace or injected a fault, and no request failed,
 // 3. the failures that followed it but have no known cause, marked `isMeanwhile`.
 //
 // Invariants: every failed request is in exactly one cost, except in a hidden namespace.
@@ -122,6 +122,12 @@ function findLaterLoss(sources: CostSources, { counts }: Visited, root: EventId)
   return joinRuns(later, Infinity)[0];
 }
 
+/** Nobody expects a rollout to affect the visitors of another namespace. */
+const threatens = (sources: CostSources, root: EventId, { namespace }: Visited): boolean =>
+  namespace === '' ||
+  faultsOf(sources, root).length > 0 ||
+  sources.effects.get(root)?.stoppedIn?.has(namespace) === true;
+
 /** The costs by input. An input without any is left out. */
 export function findCosts(
   sources: CostSources,
@@ -146,7 +152,7 @@ export function findCosts(
     for (const [root, runs] of owned) append(costs, root, costOfRuns(visited, runs));
     for (const [root, span] of disruptions) {
       const { ok, failed } = visited.counts.between(span);
-      if (!owned.has(root) && failed === 0 && ok > 0)
+      if (!owned.has(root) && failed === 0 && ok > 0 && threatens(sources, root, visited))
         append(costs, root, {
           service: visited.name,
           ...span,

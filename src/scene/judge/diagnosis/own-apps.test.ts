@@ -117,7 +117,7 @@ it('names the subject of the health line', () => {
   bench.run('kubectl create pdb cart -n shop --selector=app=cart --min-available=1');
   expect(lineAfter(5)).toBe('A PodDisruptionBudget blocks node drains. Service web is responding');
   bench.run('kubectl run mine --image=ngnix');
-  expect(lineAfter(10)).toBe('Can’t pull the image for mine');
+  expect(lineAfter(10)).toBe('Can’t pull the image for mine. Service web is responding');
   for (const machine of ['w1-k8s', 'w2-k8s'])
     bench.live.perform({ do: 'power', machine, on: false });
   expect(lineAfter(6)).toBe('All web requests fail: w1 and w2 are powered off');

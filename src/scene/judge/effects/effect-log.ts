@@ -730,6 +730,7 @@ export class EffectLog {
 
     const stopsPod = data.action === 'delete' && pod.status?.phase === 'Running';
     if (stopsPod || input.podsChangedMs !== undefined) input.podsChangedMs = atMs;
+    if (stopsPod) (input.stoppedIn ??= new Set()).add(pod.metadata.namespace ?? '');
   }
 
   /** Once a later command has changed an object, what happens to it is that command's result. */

@@ -223,6 +223,8 @@ export interface Recording {
   reopenedMs?: number;
   /** If it has stopped one of the user's pods: when it last changed any of them. */
   podsChangedMs?: number;
+  /** The namespaces of the pods that it has stopped. */
+  stoppedIn?: Set<string>;
 }
 
 export const hasType = <Type extends EffectType>(

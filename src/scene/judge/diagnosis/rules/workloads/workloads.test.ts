@@ -164,6 +164,15 @@ describe("a pod that can't be scheduled", () => {
     );
   });
 
+  it('names a cordoned node before a lost one', () => {
+    const [lost, cordoned] = ['unreachable', 'unschedulable'].map((key) => ({
+      taints: [taint(`node.kubernetes.io/${key}`)],
+    }));
+    expect(sentenceOf(pending('').node('w1', lost).node('w2', cordoned))).toContain(
+      'w2, is cordoned',
+    );
+  });
+
   it('needs another pod nearby', () =>
     expect(
       sentenceOf(
@@ -862,6 +871,13 @@ describe('a PodDisruptionBudget', () => {
         ({ places }) => places[0]?.field[1],
       ),
     ).toEqual(fields),
+  );
+  it.each([{ maxUnavailable: 0 }, { maxUnavailable: '0%' }, { minAvailable: '100%' }])(
+    "with %j doesn't suggest that more pods would help",
+    (spec) =>
+      expect(guarded(spec, { expectedPods: 2, desiredHealthy: 2 }).explanation).toContain(
+        'however many pods',
+      ),
   );
   it('overlaps another', () =>
     expect(guarded({}, {}).put('PodDisruptionBudget', 'twin', budget('web')).report)
