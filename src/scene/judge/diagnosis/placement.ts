@@ -79,6 +79,7 @@ function checkTaints({ tolerations }: PodSpec, nodes: readonly Node[]): Obstacle
       const isLost = taints.some(({ key }) =>
         /^node\.kubernetes\.io\/(unreachable|not-ready)$/.test(key),
       );
+
       return {
         node: node.metadata.name,
         taints,

@@ -296,9 +296,7 @@ export class Narrator {
     if (data.type === 'kubectl.parsed') this.isDraining = data.command === 'drain';
     if (actor === 'user' && !this.isDraining) this.namespaces.add(namespace);
 
-    // No picture shows a hidden namespace, so only a command that names it tells of it.
-    if (effect.rank === ranks.hidden && (object === '' || !this.namespaces.has(namespace)))
-      return false;
+    if (this.isHidden(effect)) return false;
 
     const isSystems = isSystemNamespace(namespace) && !this.namespaces.has(namespace);
     const isTarget = this.recording.root.process.endsWith(`/${effect.pod?.metadata.name}`);
@@ -320,6 +318,12 @@ export class Narrator {
     }
 
     return true;
+  }
+
+  /** No picture shows a hidden namespace, so only a command that names it tells of it. */
+  private isHidden({ rank, object }: Effect): boolean {
+    const isNamed = object !== undefined && this.namespaces.has(parseRef(object).namespace);
+    return rank === ranks.hidden && !isNamed;
   }
 
   private tellBurst(burst: readonly Effect[]): void {
