@@ -49,6 +49,7 @@ function startDownload(): void {
         session.resume();
         send({ kind: 'download', state: 'background' });
         schedule();
+        return prepareStandby();
       },
       () => {
         download = 'failed';
@@ -101,15 +102,35 @@ function tick(): void {
 
 soon.port1.onmessage = tick;
 
-async function loadSnapshot(control: Control): Promise<void> {
-  if (control.control === 'start') await startFiles.load(control.run);
-  if (control.control === 'standby' && control.expected)
-    await startFiles.load(control.expected.run);
+/** The standby that the page has asked for, until the session gets it. */
+let wantedStandby: (Control & { readonly control: 'standby' }) | undefined;
+
+/** Its snapshot is downloaded last, and no message waits for it. */
+async function prepareStandby(): Promise<void> {
+  const control = wantedStandby;
+  if (control?.expected === undefined || download !== 'done') return;
+
+  await startFiles.load(control.expected.run);
+  if (control !== wantedStandby) return;
+
+  wantedStandby = undefined;
+  session.receive({ kind: 'control', control });
+  schedule();
 }
 
 async function receive(message: ToSession): Promise<void> {
   if (asksForDownload(message)) startDownload();
-  if (message.kind === 'control') await loadSnapshot(message.control);
+
+  const control = message.kind === 'control' ? message.control : undefined;
+  if (control?.control === 'start') {
+    wantedStandby = undefined;
+    await startFiles.load(control.run);
+  }
+
+  if (control?.control === 'standby') {
+    wantedStandby = control;
+    if (control.expected !== undefined) return void prepareStandby().catch(reportCrash);
+  }
 
   // Skip completions until the download is done. A phone requests them on every keystroke, and they
   // aren't worth pausing the cluster for.
