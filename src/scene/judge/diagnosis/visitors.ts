@@ -118,16 +118,16 @@ export function visitedApps(app: Application): readonly VisitedApp[] {
   });
 }
 
-/** It needs a few seconds of an outage, and takes up to ten, so that the word doesn't keep changing. */
+/** It takes up to ten seconds, and needs a clear majority of fewer, so that the word doesn't keep changing. */
 function doMostFail(app: Application, target: string): boolean {
   const outages = recentResults(app, lastingMs)
     .filter((each) => each.target === target)
     .map(({ seconds }) => seconds.slice(seconds.findIndex(({ failed }) => failed > 0)));
 
-  return outages.every(
-    (seconds) =>
-      seconds.length >= answerWindowSeconds && sumOf(seconds, ({ ok, failed }) => failed - ok) > 0,
-  );
+  return outages.every((seconds) => {
+    const margin = seconds.length > answerWindowSeconds ? 1 : 2;
+    return sumOf(seconds, ({ ok, failed }) => failed - margin * ok) > 0;
+  });
 }
 
 /** "All web requests fail", without a period. */

@@ -418,15 +418,15 @@ describe('visitors', () => {
     ['....', 'well: All pods are ready'],
     ['x....', 'well: All pods are ready'],
     ['x...', 'degraded: Some web requests fail'],
-    ['...x', 'degraded: Some web requests fail'],
-    ['..xx', 'degraded: Some web requests fail'],
+    ['...x', 'degraded: Most web requests fail'],
+    ['..xx', 'degraded: Most web requests fail'],
     ['..xxxx', 'down: All web requests fail'],
     [failing, 'down: All web requests fail'],
   ])('with the results %s', (results, health) => expect(visited(results).health).toBe(health));
 
   it('are named only where they fail', () =>
     expect(visited('....').workload('db').service('db').visitors('db.team', '..xx').health).toBe(
-      'degraded: Some db requests fail',
+      'degraded: Most db requests fail',
     ));
 
   it('count beside an app in another namespace too', () => {
