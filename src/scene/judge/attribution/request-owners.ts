@@ -4,7 +4,7 @@
 //
 // The `note…` methods remember which input last changed each pod, Service, route and policy. Given
 // the call where a request stopped (found by `causes/`), `causeOf` takes the first of:
-// 1. a machine without power or a broken link on the call's path, unless all requests failed already,
+// 1. a machine without power or a broken link on the call's path, unless a command had broken all,
 // 2. the input that put the destination into its failing state, by the kind of failure,
 // 3. a recent power loss, after which the node's routes aren't back yet.
 // `repairOf` answers the opposite question: which input ended the failures.
@@ -198,9 +198,11 @@ export class RequestOwners implements PlaceSources {
     const outage = known && sentMs - known.lastMs <= longestRequestMs ? known : undefined;
     if (owner === undefined) return 0;
 
-    // A fault that began during a total outage only stops requests that would have failed anyway.
-    if (outage && owner.atMs - outage.sinceMs >= totalOutageMs && this.faultOnPath(request))
-      return outage.owner.input;
+    // A fault that began during a command's total outage only stops requests that would have failed
+    // anyway. Two faults each keep their share, because their stories tell where requests stop.
+    const isLater = outage && owner.atMs - outage.sinceMs >= totalOutageMs;
+    const isOfFault = this.sources.faults.all.some(({ input }) => input === outage?.owner.input);
+    if (isLater && !isOfFault && this.faultOnPath(request)) return outage.owner.input;
 
     if (outage?.owner.input === owner.input) outage.lastMs = Math.max(outage.lastMs, sentMs);
     else if (!outage) remember(this.outages, entrance, { owner, sinceMs: sentMs, lastMs: sentMs });
