@@ -6,13 +6,12 @@ import type { Page } from '@playwright/test';
 import { encodeGif, type Still } from '#ui/pictures/image/gif.ts';
 import { buildOnce, launch, serve } from '../../bench/browser.ts';
 
-/** In this window, the map is about as wide as GitHub shows a README, so its text keeps its size. */
-const viewport = { width: 1440, height: 720 };
+/** GitHub shrinks it to a README's width, at which a larger window's text would be too small. */
+const viewport = { width: 1180, height: 640 };
 /** How long each part plays. One that took longer to record is played faster. */
-const birthMs = 9000;
+const birthMs = 11_000;
 const failureMs = 6000;
 const frameMs = 100;
-const goodResult = '[data-entry][data-expanded="true"] [data-result="good"]';
 
 interface Shot {
   /** A PNG file, in base64. */
@@ -24,29 +23,12 @@ interface TimedShot extends Shot {
   readonly durationMs: number;
 }
 
-/** In whole pixels. */
-type Area = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
-
-/** The map and its title. */
-async function findPicture(page: Page): Promise<Area> {
-  const map = await page.locator('#cluster').boundingBox();
-  const caption = await page.locator('[data-caption]').first().boundingBox();
-  if (map === null || caption === null) throw new Error("the map isn't visible");
-
-  return {
-    x: Math.round(map.x),
-    y: Math.round(caption.y),
-    width: Math.round(map.width),
-    height: Math.round(map.height + caption.height),
-  };
-}
-
 async function apply(page: Page): Promise<void> {
-  await page.waitForTimeout(800);
+  await page.waitForTimeout(1500);
   await page.locator('[data-choice="apply"]').click();
   await page.mouse.move(0, 0);
-  await page.locator(goodResult).waitFor({ timeout: 90_000 });
-  await page.waitForTimeout(500);
+  await page.locator('[data-first-visitors]').waitFor({ timeout: 90_000 });
+  await page.waitForTimeout(3000);
 }
 
 async function powerOffWorker(page: Page): Promise<void> {
@@ -92,21 +74,11 @@ const { PNG } = createRequire(import.meta.url)('playwright-core/lib/utilsBundle'
   PNG: { sync: { read(file: Buffer): { data: Buffer } } };
 };
 
-function crop({ data }: Shot, { x, y, width, height }: Area): Uint32Array {
-  const bytes = new Uint8Array(PNG.sync.read(Buffer.from(data, 'base64')).data);
-  const whole = new Uint32Array(bytes.buffer);
-
-  const pixels = new Uint32Array(width * height);
-  for (let row = 0; row < height; row++) {
-    const start = (y + row) * viewport.width + x;
-    pixels.set(whole.subarray(start, start + width), row * width);
+async function* decode(shots: readonly TimedShot[]): AsyncIterable<Still> {
+  for (const { data, durationMs } of shots) {
+    const bytes = new Uint8Array(PNG.sync.read(Buffer.from(data, 'base64')).data);
+    yield { pixels: new Uint32Array(bytes.buffer), durationMs };
   }
-
-  return pixels;
-}
-
-async function* decode(shots: readonly TimedShot[], area: Area): AsyncIterable<Still> {
-  for (const shot of shots) yield { pixels: crop(shot, area), durationMs: shot.durationMs };
 }
 
 buildOnce();
@@ -118,15 +90,14 @@ try {
   await page.goto(url);
   await page.locator('[data-run="live"]').waitFor({ state: 'attached' });
 
-  const area = await findPicture(page);
   const shots = [
     ...(await record(page, apply, birthMs)),
     ...(await record(page, powerOffWorker, failureMs)),
   ];
   await page.close();
 
-  const gif = await encodeGif(area.width, area.height, decode(shots, area));
-  writeFileSync('docs/screenshots/live-map.gif', gif);
+  const gif = await encodeGif(viewport.width, viewport.height, decode(shots));
+  writeFileSync('docs/screenshots/first-minute.gif', gif);
 } finally {
   await browser.close();
   server.kill();

@@ -1,4 +1,4 @@
-// Takes the screenshots of the README and of the embedding guide from the built page.
+// Takes the screenshots of the README and of the guides from the built page.
 // `node scripts/run.mjs scripts/docs/readme-stills.ts`
 import type { Page } from '@playwright/test';
 import { withPage } from '../../bench/browser.ts';
@@ -14,7 +14,9 @@ async function save(page: Page, name: string): Promise<void> {
 
 async function stepThroughApply(page: Page): Promise<void> {
   await click(page, '[data-choice="apply"]');
-  await page.locator('[data-entry] [data-result="good"]').waitFor();
+  await page.locator('[data-first-visitors]').waitFor();
+  await page.waitForTimeout(8000);
+  await save(page, 'running');
   await click(page, '[data-watch-story]');
 
   const step = page.locator('[data-story]');
@@ -24,7 +26,7 @@ async function stepThroughApply(page: Page): Promise<void> {
     await click(page, '[data-next]');
   }
 
-  await save(page, 'follow-desktop-en');
+  await save(page, 'step-through');
   await click(page, '[data-leave-story]');
 }
 
@@ -56,6 +58,17 @@ async function loseWorker(page: Page): Promise<void> {
   await save(page, 'timeline');
 }
 
+async function applyBlog(page: Page): Promise<void> {
+  await click(page, '[data-start-over]');
+  await page.locator('[data-demo="offered"]').waitFor({ state: 'attached' });
+  await page.getByRole('button', { name: 'Examples' }).click();
+  await page.getByRole('menuitem', { name: /blog/i }).click();
+  await click(page, '[data-choice="apply"]');
+  await click(page, '[data-picture="apps"]');
+  await page.locator('[data-first-visitors]').waitFor();
+  await save(page, 'apps');
+}
+
 await withPage(async (browser, url) => {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, locale: 'en-US' });
   page.setDefaultTimeout(90_000);
@@ -66,6 +79,10 @@ await withPage(async (browser, url) => {
 
   const liveUrl = await share(page);
   await loseWorker(page);
+  await applyBlog(page);
+  await click(page, '[data-lessons]');
+  await page.locator('[data-chapter]').first().waitFor();
+  await save(page, 'learn');
 
   await page.setViewportSize({ width: 700, height: 720 });
   await page.goto(liveUrl);
