@@ -7,9 +7,9 @@ import { expect, test } from './helpers/page.ts';
 test.use({ storageState: { cookies: [], origins: [] } });
 
 const deferredCode = /deferred-modules-/;
-/** It was 1,333 kB before the live map, which was allowed another 50, and the timeline with Details 40. */
+/** Everything that the first command waits for. */
 const maxGzippedScriptBytes = 1_420_000;
-/** It was 750 kB when this was added. The lessons and tasks are about half of it. */
+/** The lessons and tasks are about half of it. */
 const maxGzippedIdleBytes = 820_000;
 
 /** Runs in the page. */
