@@ -81,6 +81,8 @@ export interface Draft {
   readonly answer?: Sentence | undefined;
   /** It reads the same for most creations, so it may be folded into the usual flow. */
   readonly isRoutine?: boolean;
+  /** It's never folded, but neither is it the point of a first creation, which stays expanded. */
+  readonly isSideNote?: boolean;
   /** Something to try after the story. */
   readonly next?: Offer | undefined;
 }

@@ -397,7 +397,10 @@ export class Narrator {
 
     const isPlain =
       this.effects.filter(createsWorkload).length === 1 &&
-      steps.every(({ isRoutine, beat }) => isRoutine || beat === 'command' || beat === 'request');
+      steps.every(
+        ({ isRoutine, isSideNote, beat }) =>
+          isRoutine || isSideNote || beat === 'command' || beat === 'request',
+      );
     this.folds ??= !(isPlain && this.sources.isFirstCreation);
     return this.folds;
   }
@@ -433,7 +436,7 @@ export class Narrator {
       const quoted = this.drafts.flatMap(({ settings = [] }) => settings);
       const settings = withoutRepeats(draft.settings, quoted);
       const isRoutine = draft.isRoutine === true && settings === undefined;
-      yield { ...step, settings, firstEvent, isRoutine };
+      yield { ...step, settings, firstEvent, isRoutine, isSideNote: draft.isSideNote };
 
       this.drafts.push(draft);
       if (explainer !== blocked) this.countedSteps++;

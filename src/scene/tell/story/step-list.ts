@@ -11,6 +11,7 @@ const aboutFold = defineText(
 
 export interface ToldStep extends StoryStep {
   readonly isRoutine: boolean;
+  readonly isSideNote?: boolean | undefined;
   /** The first event that it tells. Its `event` may be the last of several siblings. */
   readonly firstEvent: EventId;
 }

@@ -79,6 +79,7 @@ export const serviceType = defineExplainer({
       closeUp: table === undefined || hasNewPods ? 'change' : 'match',
       arrows: [],
       beat: hasNewPods ? 'etcd' : 'service',
+      isSideNote: type === 'NodePort',
     } as const;
     yield { ...step, sentence: texts[type]({ name, address }), about: aboutExposure[type]() };
 
