@@ -3,7 +3,7 @@ import { expect, test } from './helpers/page.ts';
 
 test.use({ viewport: { width: 1366, height: 650 }, storageState: { cookies: [], origins: [] } });
 
-for (const suggestions of [[], ['expose', 'open', 'visit']])
+for (const suggestions of [[], ['open']])
   test(`two presses at one point lose the quorum, after ${suggestions.length} suggestions`, async ({
     page,
     terrarium,

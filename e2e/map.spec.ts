@@ -23,7 +23,7 @@ async function record(page: Page, selector: string, attribute: string) {
   return () => seen.evaluate((values) => [...values]);
 }
 
-test('Apply plays its effects in order, and the next offer is a Service @everywhere @desktop-turn', async ({
+test('Apply plays its effects in order, and ends at the Service @everywhere @desktop-turn', async ({
   terrarium,
   page,
 }) => {
@@ -52,16 +52,16 @@ test('Apply plays its effects in order, and the next offer is a Service @everywh
     /controllers|컨트롤러/,
     /scheduler|스케줄러/,
     /kubelet/,
+    /EndpointSlice|엔드포인트슬라이스/,
   ]);
   await expect(page.locator('[data-chapter-numbers] > *')).toHaveText(
-    terrarium.phone ? [] : ['1', '2', '3', '4', '5', '5', '5'],
+    terrarium.phone ? [] : ['1', '2', '3', '4', '5', '5', '5', '6'],
   );
 
   expect(await inTray()).toHaveLength(3);
   expect((await titles()).join()).toMatch(/(controllers|컨트롤러).*(scheduler|스케줄러).*kubelet/);
   await expect(page.locator('[data-tray]')).toBeHidden();
 
-  await page.locator('[data-suggestion]').click();
   await expect(page.locator('[data-service="default/hello"] [data-endpoint]')).toHaveCount(3);
   await expect(page.locator('[data-workload][data-open]'), 'the first screen stays').toHaveCount(0);
   if (terrarium.phone) return;

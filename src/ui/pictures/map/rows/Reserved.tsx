@@ -30,7 +30,7 @@ export function Reserved({ y }: { readonly y: number }) {
   const lit = longestRun(columns, (column) =>
     column.machines.some((name) => machines.get(name)?.on),
   );
-  if (lit.length === 0) return null;
+  if (content === null || lit.length === 0) return null;
 
   const x = Math.min(...lit.map(({ well }) => well.x)) + margin;
   const w = Math.max(...lit.map(({ well }) => right(well))) - margin - x;
