@@ -29,6 +29,7 @@ function open(run: Run = { ...shopRun(), inputs: [] }) {
     const rows = workloads.map(({ name, state }) => `${name}: ${say('en', state)}. `).join('');
     const badges = Object.values(results).map((badge) => badge && say('en', badge.label));
     return {
+      reasons: workloads.flatMap(({ reason }) => (reason ? say('en', reason) : [])),
       badges,
       lostData: Object.values(lostData),
       text: sentence && rows + say('en', sentence),
@@ -221,4 +222,20 @@ it.each([
 
   const entries = activity.all.slice(-actions.length);
   expect(entries.map(({ costs = [] }) => costs.some(({ failed }) => failed > 0))).toEqual(expected);
+});
+
+it("says that a recovered workload's client still waits on its old connection", () => {
+  const { after } = open(newRun('default'));
+  after(60);
+  after(1, 'kubectl cordon w2-k8s w3-k8s');
+  after(10, 'kubectl create deploy store --image=redis:7; kubectl expose deploy store --port=6379');
+  after(1, 'kubectl uncordon w2-k8s; kubectl cordon w1-k8s');
+  after(
+    10,
+    `kubectl run feeder --image=busybox:1.36 -- sh -c 'while true; do echo PING; sleep 2; done | nc store 6379'`,
+  );
+
+  const replaced = after(380, 'off w1-k8s');
+  expect(replaced.text).toContain('store: Was down for');
+  expect(replaced.reasons).toEqual(['feeder is still waiting on its connection to the old pod.']);
 });

@@ -7,6 +7,7 @@ import { podVerdict } from '../../model/facts/verdicts.ts';
 import { factsOf } from '../../model/facts/facts.ts';
 import { recordOf, workloadState } from '../../model/facts/workload-state.ts';
 import { shortList, shortMachine } from '../../record/names.ts';
+import { findKeptConnections } from '../../judge/diagnosis/kept-connections.ts';
 import { distinctName } from '../../judge/diagnosis/place-words.ts';
 import { addedAnnotation } from '#api/add-ons/added.ts';
 import { lengthOf, type Interval } from '../../record/request-counts.ts';
@@ -30,6 +31,7 @@ import type { FaultSources } from './outcome.ts';
 
 const texts = defineTexts('workload-outcome', {
   recovered: 'Was down for {{time}}',
+  stillWaiting: '{{client}} is still waiting on its connection to the old pod.',
   emptied: 'Started again with an empty data directory',
   downAndEmptied: 'Was down for {{time}}, and started again with an empty data directory',
   leftBehind: 'Started again on another node, without the data in its old node’s hostPath',
@@ -189,7 +191,24 @@ function findState(
     return describeLoss(app, workload, time);
   }
 
-  return time ? { kind: 'recovered', state: texts.recovered({ time }), advice } : undefined;
+  if (time === undefined) return undefined;
+
+  const reason = findWaitingClient(app, workload, mechanism.workers);
+  return { kind: 'recovered', state: texts.recovered({ time }), reason, advice };
+}
+
+/** For a client whose connection to one of these lost nodes is still open, the outage isn't over. */
+function findWaitingClient(app: Application, { ref }: Workload, nodes: readonly string[]) {
+  const client = findKeptConnections(app).find(
+    ({ client, service, stuckSinceMs, from, to }) =>
+      client !== undefined &&
+      stuckSinceMs !== undefined &&
+      nodes.includes(to.machine) &&
+      !nodes.includes(from.machine) &&
+      app.selectedBy(service).some((each) => each.ref === ref),
+  )?.client;
+
+  return client && texts.stillWaiting({ client: client.workload.name });
 }
 
 const atLatest = (atMs: number, now: Snapshot): Application =>
