@@ -35,8 +35,6 @@ test('one master: it is up, and a worker dies under traffic', async ({ terrarium
   });
   await test.step('a worker loses its power: replacements elsewhere, traffic recovers, and back', async () => {
     await terrarium.panel('browser');
-    await page.locator('[data-traffic-target]').first().selectOption({ index: 0 });
-    await terrarium.press('traffic.start');
 
     const outcome = page.locator('[data-traffic-outcome]').first();
     await expect(outcome).toHaveAttribute('data-traffic-outcome', 'answered', { timeout: 60_000 });
@@ -94,8 +92,6 @@ test('three masters: the one that leads dies, then a second, then all; traffic b
   await terrarium.leaveStory();
   await expect(terrarium.pods('ready', 'default/')).toHaveCount(6, { timeout: 60_000 });
   await terrarium.panel('browser');
-  await page.locator('[data-traffic-target]').first().selectOption({ index: 0 });
-  await terrarium.press('traffic.start');
 
   const outcome = page.locator('[data-traffic-outcome]').first();
   await expect(outcome).toHaveAttribute('data-traffic-outcome', 'answered', { timeout: 60_000 });
