@@ -6,6 +6,7 @@ import { parseRef } from '#scene/model/catalog.ts';
 import type { Site } from '#scene/model/sites.ts';
 import type { Page } from '../../store/page.ts';
 import { takeOffer } from '../../store/commands/actions.ts';
+import { whenFinished } from '../../store/commands/add-ons.ts';
 import { visitorsFor } from '../../store/commands/requests.ts';
 
 const ratePerSecond = 5;
@@ -59,5 +60,13 @@ export function sendFirstVisitors(page: Page, line: string, finished: Promise<vo
   ];
   const stop = (): void => subscriptions.forEach((unsubscribe) => unsubscribe());
 
-  errors.catch(finished.then(() => apps.refresh()).then(() => (isDue = true)));
+  // An add-on that is still being applied may bring the app's real entrance.
+  const becomeDue = async (): Promise<void> => {
+    await finished;
+    await whenFinished(page, page.saver.place?.run.inputs.at(-1));
+    await apps.refresh();
+    isDue = true;
+  };
+
+  errors.catch(becomeDue());
 }

@@ -25,7 +25,10 @@ async function commandFor(additions: Additions) {
 }
 
 /** Resolves once the laptop's shell has finished a line, or at once if the run rejected it. */
-export async function whenFinished(page: Page, accepted: Accepted | undefined): Promise<void> {
+export async function whenFinished(
+  page: Page,
+  accepted: Pick<Accepted, 'atMs'> | undefined,
+): Promise<void> {
   if (accepted === undefined) return;
 
   await page.run.waitFor(({ endMs }) => endMs > accepted.atMs);
