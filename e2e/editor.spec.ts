@@ -62,6 +62,7 @@ test('Monaco completes a snippet that one Undo takes back, explains and folds', 
   await expect(line(/^\s{8}readi$/)).toBeVisible();
   await expect(line('periodSeconds')).toHaveCount(0);
 
+  await keyboard.press('ControlOrMeta+Home');
   await line('replicas').click();
   await keyboard.press('End');
   await keyboard.press('Enter');

@@ -250,7 +250,7 @@ test('a worker that is powered off by keyboard fails requests, and its countdown
   await terrarium.open();
   await terrarium.up(['w1-k8s']);
 
-  await expect(page.locator('[data-namespace="shop"]')).toContainText('namespace');
+  await expect(page.locator('[data-namespace="shop"]')).toContainText('a demo');
 
   const failures = await record(page, '[data-failure]', 'data-failure');
   const stubs = page.locator('[data-service="shop/web"] [data-endpoint]');

@@ -40,6 +40,7 @@ test('a dropped app answers through its Ingress, and survives a lost worker afte
 
     await page.locator('[data-apply-all]').click();
     await expect(page.locator('[data-entry] [data-added]')).toContainText('traefik');
+    await expect(page.locator('[data-first-visitors]')).toBeAttached({ timeout: 90_000 });
     await page.locator('[data-entry] [data-install="Secret"]').click();
     await expect(page.locator('[data-health]')).toHaveAttribute('data-health', 'well');
   });
@@ -48,7 +49,6 @@ test('a dropped app answers through its Ingress, and survives a lost worker afte
     await page.locator('[data-open-app]').click();
     await expect(page.locator('[list="browser-sites"]')).toHaveValue(/^https:\/\/notes\.example/);
     await expect(page.locator('[data-answered-by^="web-"]')).toBeVisible();
-    await page.locator('[data-traffic-toggle]').click();
     await expectVisitors('answered');
   });
 

@@ -79,12 +79,13 @@ test('the first Apply becomes a GIF that ends on its result, and a numbered stil
     /^3.*controller/,
     /^4.*scheduler/,
     /^5.*kubelet/,
+    /^6.*Service hello/,
   ]);
   expect(numbered).toMatch(/>Control plane<.*>5</s);
   expect(numbered).not.toContain('>m1');
 
   // With a single actor left, a still is the chosen stop.
-  for (const key of ['request', 'etcd', 'controllers', 'scheduler'])
+  for (const key of ['request', 'etcd', 'controllers', 'scheduler', 'endpoints'])
     await page.locator(`[data-stop="1/chapter-${key}"] input`).uncheck();
   await page.locator('[data-stop="1/result"] textarea').focus();
 

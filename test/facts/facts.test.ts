@@ -97,7 +97,8 @@ it('stops charging a reverted scale once a dead node is in the way', () => {
   const scale = `${shop} scale deploy cart --replicas=`;
   const { costs, badges, rules } = after([`${scale}0`, 20], ['off w3-k8s', 12], [`${scale}1`, 19]);
   expect([badges[2], rules]).toEqual(['Waiting for w3', ['node-lost']]);
-  expect(costs[0]?.lastedMs).toBeLessThan(25_000);
+  // Until the scale is reverted, its requests would fail with or without the node.
+  expect(costs[0]?.lastedMs).toBeLessThanOrEqual(32_000);
 });
 
 it('blames a wrong port in a ConfigMap, and names it first', () => {
