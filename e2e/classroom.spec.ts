@@ -58,7 +58,7 @@ test("once saved, a teacher's link opens offline, and a handed-in file is listed
   await expect(page.getByText(terrarium.t('panels:class.damaged', { links: 1 }))).toBeVisible();
 });
 
-test('below a blog that has its own service worker, only our own copy counts', async ({
+test('below a blog that has its own service worker, only our own copy counts @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;

@@ -111,7 +111,7 @@ test('an image holds the run only on request, and then its credentials are liste
   expect(await runInDownload(page, '[data-button="save"]')).toBeUndefined();
 });
 
-test("the example's captions and all options survive a reload and a second tab", async ({
+test("the example's captions and all options survive a reload and a second tab @long", async ({
   terrarium,
   page,
 }) => {

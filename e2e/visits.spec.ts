@@ -120,7 +120,7 @@ const test = base.extend<{ visit: Visit }>({
 
 test.describe.configure({ mode: 'parallel' });
 
-test('1 apply, scale, make a typo, fix it, change the image and roll back @everywhere', async ({
+test('1 apply, scale, make a typo, fix it, change the image and roll back @everywhere @desktop-turn', async ({
   visit,
   terrarium,
   page,
@@ -168,7 +168,7 @@ test('1 apply, scale, make a typo, fix it, change the image and roll back @every
   await terrarium.expectAccessible();
 });
 
-test('2 step to the scheduler and back, type a read, undo, and apply again @everywhere', async ({
+test('2 step to the scheduler and back, type a read, undo, and apply again @everywhere @phone-turn', async ({
   visit,
   terrarium,
   page,
@@ -244,7 +244,7 @@ test('3 power off a worker, scale up, skip to the eviction, and power it on @eve
   await visit.look('the worker is back');
 });
 
-test('4 power off two masters, apply, power one on, and apply again @everywhere', async ({
+test('4 power off two masters, apply, power one on, and apply again @everywhere @phone-turn', async ({
   visit,
   terrarium,
   page,
@@ -398,6 +398,6 @@ test('8 power off a worker, download the GIF, and open the shared link', async (
   await page.goto('about:blank');
   await page.goto(link);
   await expect(visit.entries).toHaveCount(2);
-  await expect(terrarium.machine('w2-k8s')).toHaveAttribute('data-state', 'off');
+  await expect(terrarium.machine('w1-k8s')).toHaveAttribute('data-state', 'off');
   await visit.look('the shared link');
 });

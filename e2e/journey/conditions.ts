@@ -130,7 +130,7 @@ async function goOffline({ page }: Visitor): Promise<void> {
 export const conditions: readonly Condition[] = [
   { name: 'by keyboard', input: 'keyboard', afterLoad: tabPastMonaco },
   {
-    name: 'translated',
+    name: 'translated @long',
     afterLoad: ({ page }) => page.evaluate(translate),
     afterStage: expectOnlyProseTranslated,
   },

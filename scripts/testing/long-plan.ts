@@ -9,6 +9,9 @@ export const sampledFiles = [
   'lesson/tutor/tested-advice',
   'lesson/tutor/causes',
   'ui/figures/figures.test',
+  'scripted/drafts.test',
+  'tell/story/truth.test',
+  'judge/attribution/replay.test',
   // Each experiment has three seeds, so that is one seed of each.
   'scene/draw/timeline/experiments.test',
 ];
