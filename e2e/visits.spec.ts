@@ -155,7 +155,8 @@ test('1 apply, scale, make a typo, fix it, change the image and roll back @every
 
   await page.locator('[data-workload="default/hello"]').click();
   await page.locator('[data-row-action="menu"]').waitFor();
-  await visit.look('the open row');
+  // On a phone, only the control plane is left to make room for the row.
+  await visit.look('the open row', { refolds: terrarium.phone });
 
   const rolledBack = await visit.act(async () => {
     const button = page.locator('[data-row-action="roll-back"]');

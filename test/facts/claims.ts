@@ -71,6 +71,7 @@ const countsRunning: Claim = ({ count }, { oracle }) => {
   const pods = oracle.pods.filter(
     (pod) => isActive(pod) && ['default', 'shop'].includes(pod.metadata.namespace ?? ''),
   );
+
   return count === pods.filter(oracle.isRunning).length;
 };
 
