@@ -100,8 +100,8 @@ const [curly, closing] = [`[${quotes}]`, `[${quotes}"']`];
 const curlyValue = new RegExp(`(?<=^ *(?:- +)*(?:[^\\s[{]+: +)?)${curly}(?=.*${closing} *$)`);
 const curlyKey = new RegExp(`(?<=^ *(?:- +)*)${curly}(?=[^ ]*${closing}:)`);
 const curlyInBrackets = new RegExp(`(?<=^ *(?:- +)*(?:\\S+: +)?[[{](?:.*[,:[{])? *)${curly}`);
-/** A script's quotes. A sentence has a space or punctuation before its own. */
-const curlyInScript = /(?<=[\w-]=|\s-\w+ )[“‘]|“(?=\$[\w{(])/;
+/** A script's quotes. A sentence has a space or punctuation before its own, and they aren't empty. */
+const curlyInScript = /(?<=[\w-]=|\s-\w+ )[“‘]|“(?=\$[\w{(]|”)|‘(?=’)/;
 
 /** One straight quote shows that the file as a whole wasn't converted. */
 function withoutCurlyQuotes(lines: readonly string[], shown: readonly boolean[]) {
