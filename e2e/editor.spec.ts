@@ -70,6 +70,11 @@ test('Monaco completes a snippet that one Undo takes back, explains and folds', 
   await keyboard.type('#');
   await expect(line(/^\s{4}#$/)).toBeVisible();
 
-  await page.locator('.codicon-folding-expanded').first().click();
+  // Monaco's elements aren't in the order of their lines.
+  const folds = page.locator('.codicon-folding-expanded');
+  const tops = await folds.evaluateAll((all) =>
+    all.map((each) => each.getBoundingClientRect().top),
+  );
+  await folds.nth(tops.indexOf(Math.min(...tops))).click();
   await expect(line('replicas')).toHaveCount(0);
 });
