@@ -61,7 +61,7 @@ async function loseWorker(page: Page): Promise<void> {
 async function applyBlog(page: Page): Promise<void> {
   await click(page, '[data-start-over]');
   await page.locator('[data-demo="offered"]').waitFor({ state: 'attached' });
-  await page.getByRole('button', { name: 'Examples' }).click();
+  await click(page, '[data-examples]');
   await page.getByRole('menuitem', { name: /blog/i }).click();
   await click(page, '[data-choice="apply"]');
   await click(page, '[data-picture="apps"]');
