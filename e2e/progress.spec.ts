@@ -164,6 +164,9 @@ test("a tab that was left behind doesn't overwrite an exam's answer @long", asyn
   await page.locator('[data-assigned] [data-lesson="cka-short"]').click();
   await run(terrarium, 'first');
 
+  // A headless tab is never hidden, and one that is still playing looks crashed to the next.
+  await page.evaluate(() => dispatchEvent(new Event('pagehide')));
+
   const second = new Terrarium(await page.context().newPage(), 'desktop-en');
   await second.open();
   await run(second, 'second');
