@@ -1,9 +1,10 @@
-// Runs a TypeScript entry point in Node by bundling it to .cache/ first (Node 20 cannot strip
-// types). Packages stay external. `node scripts/run.mjs src/server/cli/serve.ts --preset ha`
+// Runs a TypeScript entry point in Node by bundling it to .cache/ first, because Node's type stripping
+// can't load parameter properties. Packages stay external.
+// `node scripts/run.mjs src/server/cli/serve.ts --preset ha`
 import { build } from 'esbuild';
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
@@ -27,19 +28,13 @@ await build({
   bundle: true,
   format: 'esm',
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   packages: 'external',
   // Node can't find the named exports of this package's CommonJS build.
   alias: { gifenc: './node_modules/gifenc/dist/gifenc.esm.js' },
   sourcemap: 'inline',
   logLevel: 'error',
 });
-process.on('exit', () => {
-  try {
-    process.getBuiltinModule?.('node:fs')?.rmSync(outfile, { force: true });
-  } catch {
-    // Safe to ignore, because it's only a cache.
-  }
-});
+process.on('exit', () => rmSync(outfile, { force: true }));
 process.argv = [process.argv[0], outfile, ...rest];
 await import(pathToFileURL(outfile).href);

@@ -10,7 +10,7 @@ for (const name of ['kubectl', 'etcdctl', 'etcdutl'])
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     minify: true,
     external: ['ws'],
     logLevel: 'error',

@@ -11,7 +11,7 @@ const library = 'src/server/library/index.ts';
 const common = {
   bundle: true,
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   logLevel: 'error',
   metafile: true,
 };

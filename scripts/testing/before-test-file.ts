@@ -1,6 +1,6 @@
 // Test files share a process (vitest.config.ts). This resets the only state that a served cluster
 // leaves behind, loads the translations, and seeds the property tests.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import '#test/testing/load-catalogs.ts';
 import { provideDescriptions } from '#api/meta/descriptions.ts';
 

@@ -1,17 +1,14 @@
-// `node --import ./scripts/testing/load-typescript.mjs` lets Node import .ts files, which
-// Node 20 cannot do by itself. The compiled files are cached in .cache/typescript/.
-import { transform, version } from 'esbuild';
+// `node --import ./scripts/testing/load-typescript.mjs` lets Node import our .ts files. Node only
+// strips types, and so can't load a constructor's parameter properties. The compiled files are cached
+// in .cache/typescript/.
+import { transformSync, version } from 'esbuild';
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { register } from 'node:module';
+import { registerHooks } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { isMainThread } from 'node:worker_threads';
-
-// Node runs the hook in a separate thread, which imports this file again.
-if (isMainThread) register(import.meta.url);
 
 const folder = fileURLToPath(new URL('../../.cache/typescript/', import.meta.url));
-const options = { loader: 'ts', target: 'node20', sourcemap: 'inline' };
+const options = { loader: 'ts', target: 'node26', sourcemap: 'inline' };
 const hashOf = (text) => createHash('sha1').update(text).digest('hex');
 
 /** Empty if there is no such file, or if Windows refuses to open it while it's being replaced. */
@@ -41,22 +38,24 @@ function writeCache(path, text) {
  * Each source file has one cache file, whose first line identifies the source that it was compiled
  * from.
  */
-async function compile(sourcefile) {
+function compile(sourcefile) {
   const source = readFileSync(sourcefile, 'utf8');
   const stamp = `${hashOf(version + JSON.stringify(options) + source)}\n`;
   const path = folder + hashOf(sourcefile);
   const cached = readCache(path);
   if (cached.startsWith(stamp)) return cached.slice(stamp.length);
 
-  const { code } = await transform(source, { ...options, sourcefile });
+  const { code } = transformSync(source, { ...options, sourcefile });
   writeCache(path, stamp + code);
   return code;
 }
 
-export async function load(url, context, nextLoad) {
+function load(url, context, nextLoad) {
   // The bundlers import JSON without the import attribute that Node requires.
   if (url.endsWith('.json'))
     return nextLoad(url, { ...context, importAttributes: { type: 'json' } });
   if (!url.endsWith('.ts')) return nextLoad(url, context);
-  return { format: 'module', source: await compile(fileURLToPath(url)), shortCircuit: true };
+  return { format: 'module', source: compile(fileURLToPath(url)), shortCircuit: true };
 }
+
+registerHooks({ load });

@@ -67,7 +67,7 @@ export const instrument = (
 ): Promise<InstrumentResult> =>
   new Instrumenter(silentLogger).instrument(
     files.map((file) => ({ ...file, mutate: true })),
-    { plugins: null, excludedMutations: [], ignorers: [] },
+    { plugins: null, legacyDecorators: false, excludedMutations: [], ignorers: [] },
   );
 
 /**

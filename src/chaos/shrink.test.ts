@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { PlannedFault } from './faults.ts';
 import { shrinkFaults } from './shrink.ts';
@@ -28,8 +28,8 @@ it('keeps only the faults that a failure needs, in order and as short as possibl
   expect(runs).toBeLessThanOrEqual(80);
 });
 
-it('always returns a failing case within its budget of runs', () => {
-  fc.assert(
+it('always returns a failing case within its budget of runs', async () => {
+  await fc.assert(
     fc.property(
       fc.uniqueArray(fc.integer({ min: 0, max: 19 }), { minLength: 1, maxLength: 5 }),
       fc.integer({ min: 1, max: 40 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   ByteTextDecoder,
@@ -13,8 +13,8 @@ describe('bytes as text', () => {
     expect(textOfBytes(new TextEncoder().encode('a 한글 😀'))).toBe('a 한글 😀');
   });
 
-  it('preserves every byte, however the input is chunked', () => {
-    fc.assert(
+  it('preserves every byte, however the input is chunked', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), fc.nat(60), (bytes, cut) => {
         const decoder = new ByteTextDecoder();
         const text =

@@ -7,13 +7,6 @@ export function append<K, T>(lists: Map<K, T[]>, key: K, item: T): void {
   else list.push(item);
 }
 
-/** Like `Map.groupBy`, which Node 20 lacks. */
-export function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) append(groups, keyOf(item), item);
-  return groups;
-}
-
 /** Binary search: how many leading items are `isBefore`. No later item may be. */
 export function partitionPoint<T>(sorted: readonly T[], isBefore: (item: T) => boolean): number {
   let low = 0;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeBase64, decodeBase64Bytes, encodeBase64 } from './base64.ts';
 import { safeEncodeString } from '#api/meta/template-hash.ts';
 import { fnv32a } from './hash.ts';
@@ -15,8 +15,8 @@ import {
 } from './time.ts';
 
 describe('times', () => {
-  it('are those of the calendar', () => {
-    fc.assert(
+  it('are those of the calendar', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 4_102_444_800_000 }), (ms) => {
         expect(formatTime(ms)).toBe(`${new Date(ms).toISOString().slice(0, 19)}Z`);
         expect(parseTime(new Date(ms).toISOString())).toBe(ms);
@@ -64,8 +64,8 @@ describe('times', () => {
 });
 
 describe('small things', () => {
-  it('base64 is Node’s', () => {
-    fc.assert(
+  it('base64 is Node’s', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (text) => {
         expect(encodeBase64(text)).toBe(
           Buffer.from(text.toWellFormed(), 'utf8').toString('base64'),

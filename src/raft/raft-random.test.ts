@@ -1,7 +1,7 @@
 // Tests a group on an unreliable network. Messages are lost, duplicated and delayed; members crash
 // and restart from their disks; some join, leave, are promoted and demoted, one at a time or
 // several at once.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ConfChange, ConfChangeEntry } from './confchange/conf-change.ts';
 import type { ConfState, Entry, HardState, RaftMessage, Snapshot } from './message.ts';
@@ -244,8 +244,8 @@ const timeoutMs = Math.max(60_000, numRuns * 1000);
 
 test(
   'one leader per term, and what is committed stays',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.constantFrom(1, 2, 3, 4, 5), (seed, size) =>
         playRun(seed, size, 0),
       ),
@@ -257,8 +257,8 @@ test(
 
 test(
   'the same while members come and go',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.constantFrom(1, 2, 3, 4), (seed, size) =>
         playRun(seed, size, 2),
       ),

@@ -1,6 +1,6 @@
 // `node scripts/run.mjs test/transcripts/random-scenarios.ts FIRST LAST` prints a random scenario for
 // each seed and workload controller, ready to be recorded. See README.md.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 interface Workload {
   readonly starts: readonly string[];
@@ -90,7 +90,8 @@ for (let seed = first; seed <= last; seed++)
       fc.constantFrom(...starts),
       fc.uniqueArray(change, { minLength: changesPerScenario, maxLength: changesPerScenario }),
     );
-    const [start, rest] = fc.sample(sequence, { seed, numRuns: 1, unbiased: true })[0] ?? ['', []];
+    const [sample] = await fc.sample(sequence, { seed, numRuns: 1, plugins: [fc.unbiased()] });
+    const [start, rest] = sample ?? ['', []];
 
     console.log(`\n#! scenario random-${kind}-${seed}\n$ ${start}; sleep 15`);
     for (const line of rest) console.log(`$ ${line}; show ${settleSeconds}`);

@@ -1,6 +1,6 @@
 // The simulated user's commands. Each says when it's possible, what the user does, and what they
 // expect of it. `Step` adds the rules that hold after all of them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { dialogs, type Driver, type Screen, type WorkspaceDriver } from './driver.ts';
 import {
   allOf,

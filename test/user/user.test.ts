@@ -1,5 +1,5 @@
 // Runs the simulated user on a `Page` with a real session. README.md says how to read a failure.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { it } from 'vitest';
 import { seedsFrom } from '#test/testing/seeds.ts';
 import { commandsOf, playSequence } from './commands.ts';
@@ -26,13 +26,13 @@ it.each(seedsFrom('USER_SEEDS', 120).map((seed) => [seed, userOfSeed(seed)] as c
   async (seed, name) => {
     const { preset, maxCommands, weights } = users[name];
     const commands = fc.commands([commandsOf(weights)], { maxCommands, size: 'max' });
-    const keepsWork = fc.asyncProperty(commands, (steps) =>
+    const keepsWork = fc.property(commands, (steps) =>
       visit(preset, async (real) => {
         const model = new Model(await real.look());
         await fc.asyncModelRun(() => ({ model, real }), steps);
       }),
     );
 
-    await fc.assert(keepsWork, { seed, numRuns: 1, unbiased: true });
+    await fc.assert(keepsWork, { seed, numRuns: 1, plugins: [fc.unbiased()] });
   },
 );

@@ -1,6 +1,6 @@
 // Fuzzes definitions and objects. Each must be either rejected or accepted without an exception,
 // and an accepted definition must produce a working kind.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import '../cel/provide.ts';
 import type { KindDeclaration } from '../contract.ts';
@@ -191,9 +191,9 @@ function tryObject(kinds: readonly KindDeclaration[], given: Json): void {
 }
 
 describe('a random value at any path never crashes validation', () => {
-  it('in a definition', () => {
+  it('in a definition', async () => {
     let taken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(mutations(definition, 3), (given) => {
         const result = take(given);
         if (typeof result === 'string') return;
@@ -205,12 +205,12 @@ describe('a random value at any path never crashes validation', () => {
     expect(taken).toBeGreaterThan(20);
   });
 
-  it('in an object', () => {
+  it('in an object', async () => {
     const whole = take(definition);
     expect(whole).not.toBeTypeOf('string');
 
     const kinds = customKinds(whole as CustomResourceDefinition);
-    fc.assert(
+    await fc.assert(
       fc.property(mutations(object, 4), (given) => tryObject(kinds, given)),
       { numRuns: 1200, seed: 1 },
     );

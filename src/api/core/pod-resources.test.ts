@@ -1,6 +1,6 @@
 // Tests a pod's totals against hand-computed values, and against a simple reference implementation
 // that simulates the pod's startup.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Container } from '../generated/core-v1.ts';
 import { podTotal, requestedAmounts } from './pod-resources.ts';
@@ -35,9 +35,9 @@ it('takes the defaults for each container that omits a resource', () => {
   expect(total).toEqual({ cpu: '100m', memory: '400Mi' });
 });
 
-it('is the peak of what runs while the pod starts', () => {
+it('is the peak of what runs while the pod starts', async () => {
   const steps = fc.array(fc.record({ milli: fc.nat(4000), stays: fc.boolean() }));
-  fc.assert(
+  await fc.assert(
     fc.property(steps, fc.array(fc.nat(4000), { minLength: 1 }), (inits, mains) => {
       let [running, peak] = [0, 0];
       for (const { milli, stays } of [

@@ -1,5 +1,5 @@
 // Compares the search with a brute-force check of every order.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RegisterAnswer, RegisterCall } from '#programs/outside/checker-client/register.ts';
 import { checkLinearizable, stepRegister, type Operation } from './linearizability.ts';
@@ -123,9 +123,9 @@ const real: fc.Arbitrary<readonly Operation[]> = fc
   });
 
 describe('linearisability of one register', () => {
-  it('agrees with a brute-force search', () => {
+  it('agrees with a brute-force search', async () => {
     let bad = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 6 }), (history) => {
         const expected = bruteForce(history);
         if (!expected) bad++;
@@ -136,8 +136,8 @@ describe('linearisability of one register', () => {
     expect(bad).toBeGreaterThan(100);
   });
 
-  it('holds for every history that a register had', () => {
-    fc.assert(
+  it('holds for every history that a register had', async () => {
+    await fc.assert(
       fc.property(real, (history) => void expect(checkLinearizable(history).ok).toBe(true)),
       { numRuns: 300 },
     );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ConfState } from '../message.ts';
 import { computeConf, isJoint, type ConfChange } from './conf-change.ts';
@@ -46,8 +46,8 @@ const transitions = fc.constantFrom(
 );
 
 describe('a change of membership', () => {
-  test('reaches the requested members, joint or not, and never has a member as both voter and learner', () => {
-    fc.assert(
+  test('reaches the requested members, joint or not, and never has a member as both voter and learner', async () => {
+    await fc.assert(
       fc.property(simple, changeList, transitions, (conf, changes, transition) => {
         const wanted = slowRoles(conf, changes);
         const result = computeConf(conf, { changes, transition });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { jointCommitted, jointVote } from './joint.ts';
 import { majorityCommitted, majorityVote } from './majority.ts';
@@ -26,8 +26,8 @@ const ballots = fc
   .map((record) => new Map(Object.entries(record)));
 
 describe('quorum', () => {
-  test('the committed index is the largest that more than half have', () => {
-    fc.assert(
+  test('the committed index is the largest that more than half have', async () => {
+    await fc.assert(
       fc.property(subset, acks, (voters, acked) => {
         expect(majorityCommitted(voters, (id) => acked.get(id) ?? 0)).toBe(
           slowCommitted(voters, acked),
@@ -36,8 +36,8 @@ describe('quorum', () => {
     );
   });
 
-  test('a vote is won when nothing can lose it any more, lost when nothing can win it', () => {
-    fc.assert(
+  test('a vote is won when nothing can lose it any more, lost when nothing can win it', async () => {
+    await fc.assert(
       fc.property(subset, ballots, (voters, votes) => {
         const result = majorityVote(voters, votes);
         const open = voters.filter((id) => !votes.has(id));
@@ -51,8 +51,8 @@ describe('quorum', () => {
     );
   });
 
-  test('a joint quorum needs both majorities and does not care which is which', () => {
-    fc.assert(
+  test('a joint quorum needs both majorities and does not care which is which', async () => {
+    await fc.assert(
       fc.property(subset, subset, acks, ballots, (incoming, outgoing, acked, votes) => {
         const ack = (id: string): number => acked.get(id) ?? 0;
         const both = jointCommitted({ incoming, outgoing }, ack);

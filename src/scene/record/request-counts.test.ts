@@ -1,13 +1,13 @@
 // Tests that counting requests loses none, however coarse the old counts become.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { RequestCounts, sumOf } from './request-counts.ts';
 
-it('keeps every sum through coarsening, for any split and each owner', () => {
+it('keeps every sum through coarsening, for any split and each owner', async () => {
   const request = fc.record({ gapMs: fc.nat(9000), owner: fc.option(fc.nat(2), { freq: 2 }) });
   const requests = fc.array(request, { minLength: 100, maxLength: 400 });
 
-  fc.assert(
+  await fc.assert(
     fc.property(requests, fc.nat(500_000), (all, splitMs) => {
       const counts = new RequestCounts(16);
       let atMs = 0;

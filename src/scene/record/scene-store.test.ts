@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyDiff, toDiff, type Change } from './diff.ts';
 import type { FaultRecord, SceneRecord } from './records.ts';
@@ -60,8 +60,8 @@ function text(records: Iterable<SceneRecord>): string {
 }
 
 describe('the scene store', () => {
-  it('shows any past moment, in any order of seeking', () => {
-    fc.assert(
+  it('shows any past moment, in any order of seeking', async () => {
+    await fc.assert(
       fc.property(steps, fc.array(fc.nat(1000), { maxLength: 12 }), (list, looks) => {
         const store = new SceneStore();
         const moments = play(store, list);
@@ -79,8 +79,8 @@ describe('the scene store', () => {
     );
   });
 
-  it('stays within its limit, and is never more than a second behind at a moment that it still offers', () => {
-    fc.assert(
+  it('stays within its limit, and is never more than a second behind at a moment that it still offers', async () => {
+    await fc.assert(
       fc.property(fc.array(steps, { minLength: 1, maxLength: 8 }), (lists) => {
         const store = new SceneStore(8);
         const moments = play(store, lists.flat());

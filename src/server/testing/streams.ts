@@ -8,7 +8,7 @@ import {
   type Server,
   type Socket,
 } from 'node:net';
-import { Duplex, PassThrough, Writable } from 'node:stream';
+import { Duplex, Readable, Writable, PassThrough, Writable } from 'node:stream';
 
 /** Sits between the client and the proxy, so that tests can cut connections as a network would. */
 export class Cutter {
@@ -68,7 +68,7 @@ export async function getOverTls(
 
   const { authorization, ...tls } = options;
   const socket = connectTls({
-    socket: Duplex.from({ readable: output, writable: input }),
+    socket: Duplex.from({ readable: Readable.toWeb(output), writable: Writable.toWeb(input) }),
     rejectUnauthorized: false,
     ...tls,
   });

@@ -1,7 +1,7 @@
 // Joins a real Page to a real Session, and checks that no mode leaks into the next, whatever the
 // order of commands, faults, stepping, scrubbing, Undo and lessons.
 import 'fake-indexeddb/auto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { openCluster } from '#session/run/open-cluster.ts';
 import { newRun } from '#session/run/opening.ts';
@@ -227,7 +227,7 @@ it('any order of actions', { timeout: 600_000 }, async () => {
   const visits = fc.array(action, { minLength: 12, maxLength: 20 });
   const numRuns = process.env['LONG_TESTS'] === '1' ? 100 : 12;
   await fc.assert(
-    fc.asyncProperty(visits, (names) => play(['create', ...names])),
+    fc.property(visits, (names) => play(['create', ...names])),
     { seed: 80, numRuns, endOnFailure: true },
   );
 });

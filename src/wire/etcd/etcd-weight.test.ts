@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { mixText, bytesOf, checksumOf } from './etcd-weight.ts';
 
@@ -7,8 +7,8 @@ test('the checksum is CRC-32C', () => {
   expect(~mixText(-1, '123456789') >>> 0).toBe(0xe3069283);
 });
 
-test('checksums are equal for equal values and differ otherwise; the size is about that of the JSON', () => {
-  fc.assert(
+test('checksums are equal for equal values and differ otherwise; the size is about that of the JSON', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 4 }), fc.jsonValue({ maxDepth: 4 }), (a, b) => {
       const copy = JSON.parse(JSON.stringify(a)) as unknown;
       expect([bytesOf(copy), checksumOf(copy)]).toEqual([bytesOf(a), checksumOf(a)]);

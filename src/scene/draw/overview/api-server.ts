@@ -1,6 +1,5 @@
 // The overviews of the API server, and of kubectl as its client.
 import { defineTexts } from '#text/text.ts';
-import { groupBy } from '#lib/collections.ts';
 import type { OpenWatch } from '#programs/control-plane/kube-apiserver/events.ts';
 import { displayNameOf } from '../../record/describe-event.ts';
 import { shortAddress, shortMachine, spokenName } from '../../record/names.ts';
@@ -59,7 +58,7 @@ export function requestLabel({
 
 function watchersOf(watches: readonly OpenWatch[]): readonly Spoke[] {
   const order = [...mainResources.keys()].reverse();
-  const byProgram = groupBy(
+  const byProgram = Map.groupBy(
     watches,
     ({ userAgent, user }) => userAgent.split('/')[0] || displayNameOf(user),
   );

@@ -1,6 +1,5 @@
 // The overviews of a container runtime and of a registry.
 import { defineTexts } from '#text/text.ts';
-import { groupBy } from '#lib/collections.ts';
 import { first } from '#lib/order.ts';
 import type { RuntimeView } from '#programs/node/containerd/events.ts';
 import { parseImageName } from '#wire/images/image-name.ts';
@@ -45,7 +44,7 @@ function imageBoxes(
   const unused = new Set(images);
   const boxes = new Map<string, Box>();
   const uses = pods.flatMap(({ id, containers }) => containers.map(({ image }) => ({ id, image })));
-  for (const [image, [use]] of groupBy(uses, (each) => each.image)) {
+  for (const [image, [use]] of Map.groupBy(uses, (each) => each.image)) {
     const { canonical } = parse(image);
     if (unused.delete(canonical))
       boxes.set(canonical, { label: imageLabel(canonical), pod: use?.id });
@@ -166,7 +165,7 @@ export function registryOverview({ shown }: Sources, { name, address }: MachineR
         .filter((image) => image.name.startsWith(`${name}/`))
         .map((image) => ({ image: image.name, machine: shortMachine(machine.name) })),
     );
-  const holders = groupBy(copies, ({ image }) => image);
+  const holders = Map.groupBy(copies, ({ image }) => image);
 
   const boxes = imageBoxes(holders.keys(), shown.records('pod').sort(shown.ranking.compare));
   const fans = [...boxes].slice(0, maxImages).map(([image, box]): Fan => {

@@ -2,7 +2,6 @@
 import { defineTexts } from '#text/text.ts';
 import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
-import { groupBy } from '#lib/collections.ts';
 import type { MachineRecord, NodeRecord, PodRecord } from '../../record/records.ts';
 import { requestsOf, type Requests } from '../../record/reducers/pods.ts';
 import type { Snapshot } from '../../model/snapshot.ts';
@@ -44,7 +43,7 @@ function appOf({ owner, name }: PodRecord): string {
 
 function barsOf(snapshot: Snapshot, { capacity }: NodeRecord, pods: readonly PodRecord[]): Block[] {
   const apps = [
-    ...groupBy(pods, (pod) => (isSystem(pod) ? '' : `${pod.namespace}/${appOf(pod)}`)),
+    ...Map.groupBy(pods, (pod) => (isSystem(pod) ? '' : `${pod.namespace}/${appOf(pod)}`)),
   ].map(([key, group]) => ({
     box:
       key === ''

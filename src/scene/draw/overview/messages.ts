@@ -1,6 +1,5 @@
 // The overviews of a dot and of a connection: who tells whom what, and why.
 import { defineTexts, type Sentence } from '#text/text.ts';
-import { groupBy } from '#lib/collections.ts';
 import { first } from '#lib/order.ts';
 import type { MessageEvent, Place, TraceEvent } from '#kernel/world.ts';
 import { cutsRaft } from '../../record/network-rules.ts';
@@ -271,7 +270,7 @@ export function connectionOverview(sources: Sources, ends: Ends): Overview {
       : [];
   });
   const kinds = [
-    ...groupBy(
+    ...Map.groupBy(
       sent,
       ({ read, message, isBack }) =>
         `${isBack} ${read ? read.kind + read.topic : requestLines(message)[0]}`,

@@ -1,7 +1,6 @@
 // The overviews of a load balancer, CoreDNS and the network plugin.
 import { isTerminalPhase } from '#api/core/pod-state.ts';
 import { defineTexts } from '#text/text.ts';
-import { groupBy } from '#lib/collections.ts';
 import { first } from '#lib/order.ts';
 import type { ServiceName } from '#programs/addons/coredns/events.ts';
 import { shortAddress, shortMachine } from '../../record/names.ts';
@@ -64,7 +63,7 @@ export function balancerOverview(sources: Sources, { name, address }: MachineRec
       : { ...box, note: texts.fails(), look: 'bad', tone: 'none' };
   };
 
-  const fans = [...groupBy(backends, ({ front }) => front ?? address)].map(
+  const fans = [...Map.groupBy(backends, ({ front }) => front ?? address)].map(
     ([front, group]): Fan => {
       const listed =
         group.length > maxRows ? group.toSorted(first((each) => !each.healthy)) : group;

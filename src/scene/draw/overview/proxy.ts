@@ -2,7 +2,6 @@
 import { defineTexts } from '#text/text.ts';
 import type { Service } from '#api/generated/core-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
-import { groupBy } from '#lib/collections.ts';
 import { first } from '#lib/order.ts';
 import type { NatService } from '#kernel/host.ts';
 import { parseAddress, serviceOfRule } from '#wire/address.ts';
@@ -38,7 +37,7 @@ interface RulesView {
 
 /** The IP addresses that the cluster IP of each Service (`namespace/name`) leads to. */
 function backendsIn({ services }: RulesView): ReadonlyMap<string, readonly string[]> {
-  const ports = groupBy(
+  const ports = Map.groupBy(
     services.filter(({ kind }) => kind === undefined),
     ({ name }) => serviceOfRule(name),
   );

@@ -28,14 +28,12 @@ it('tells the same story for each spelling of a command', () => {
     'true && kubectl delete --selector app=cart po --force',
   ].map((line) => {
     const bench = openShop('default', 1);
-    return (
-      bench
-        .story(bench.run(line))
-        ?.steps.map(({ id }) => id)
-        // These steps explain the spelling itself: its flags, and its selector.
-        .filter((id) => !/^(client-work|selection):/.test(id))
-        .sort()
-    );
+    return bench
+      .story(bench.run(line))
+      ?.steps.map(({ id }) => id)
+      // These steps explain the spelling itself: its flags, and its selector.
+      .filter((id) => !/^(client-work|selection):/.test(id))
+      .sort();
   });
   expect(first).toContainEqual(expect.stringMatching(/^traffic:failing-web\.shop.*-true#0$/));
   expect(others).toEqual([first, first]);

@@ -1,5 +1,4 @@
 // Finds files that define one object differently, such as `dev/api.yaml` and `prod/api.yaml`.
-import { groupBy } from '#lib/collections.ts';
 import { sameJson } from '#lib/equality.ts';
 import { objectsIn } from '#scene/draw/apps/manifest-lines.ts';
 import { isInside, type Files } from '../../store/files/project.ts';
@@ -24,7 +23,7 @@ function disagreements(files: Files) {
   const written = Object.entries(files).flatMap(([file, text]) =>
     objectsIn(text).map((object) => ({ ...object, file })),
   );
-  const byObject = groupBy(written, ({ value, kind, namespace = 'default', name }) =>
+  const byObject = Map.groupBy(written, ({ value, kind, namespace = 'default', name }) =>
     [String(value.apiVersion).replace(/[^/]*$/, ''), kind, namespace, name].join(' '),
   );
 

@@ -36,7 +36,8 @@ export async function listZip(zip: Uint8Array) {
     filenameValidation: 'tolerant',
   });
 
-  const checks = { checkCrc32: true, checkOverlappingEntry: true };
+  // Some writers' local headers disagree with their directory, which is all that we go by.
+  const checks = { checkCrc32: true, checkOverlappingEntry: true, checkLocalDirectory: false };
   const files = [];
   let count = 0;
   for await (const entry of reader.getEntriesGenerator()) {

@@ -1,5 +1,4 @@
 // Describes what an upload has to apply: its charts, its kustomizations and its folders of manifests.
-import { groupBy } from '#lib/collections.ts';
 import {
   chartsIn,
   folderOf,
@@ -56,7 +55,7 @@ function manifestFolders(files: Files): readonly Target[] {
     foldersAround(name).findLast((folder) => folder.includes('/') && folders.has(folder)) ??
     folderOf(name);
 
-  return [...groupBy(all, ([name]) => groupOf(name))].map(([name, entries]) => ({
+  return [...Map.groupBy(all, ([name]) => groupOf(name))].map(([name, entries]) => ({
     kind: 'manifest',
     name,
     file: entries.map(([file]) => file).toSorted(shallowFirst)[0] ?? '',

@@ -19,16 +19,13 @@ import css from './terminal.module.css';
 
 /** In a large cluster, machines that aren't in the menu can be reached with `ssh`. */
 function machinesToLogIn(page: Page): readonly string[] {
-  return (
-    [...page.scene.state.machines.values()]
-      .filter(
-        ({ role }) =>
-          role === 'client' || role === 'master' || role === 'etcd' || role === 'worker',
-      )
-      // Providers don't allow logins to their control plane nodes.
-      .filter(({ role, provider }) => role !== 'master' || provider === undefined)
-      .map(({ name }) => name)
-  );
+  return [...page.scene.state.machines.values()]
+    .filter(
+      ({ role }) => role === 'client' || role === 'master' || role === 'etcd' || role === 'worker',
+    )
+    // Providers don't allow logins to their control plane nodes.
+    .filter(({ role, provider }) => role !== 'master' || provider === undefined)
+    .map(({ name }) => name);
 }
 
 function close(page: Page, id: TerminalId): void {

@@ -1,5 +1,5 @@
 // Plays generated runs as the page does, and compares what the map would draw with a replay's trace.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
@@ -62,7 +62,7 @@ const faults = [
   off('load-balancer'),
 ];
 
-const scenarios = fc.sample(
+const scenarios = await fc.sample(
   fc.record({
     seed: fc.integer({ min: 1, max: 9999 }),
     change: fc.constantFrom(...changes),

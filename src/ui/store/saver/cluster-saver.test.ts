@@ -1,5 +1,5 @@
 import { Browser, linesOf, settle, type Tab } from '../../storage/testing/browser.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { Run } from '#actions/run.ts';
 import { newRun } from '#session/run/opening.ts';
@@ -331,17 +331,13 @@ test('200 days of everyday life lose no confirmed input and no typed text', asyn
     maxLength: 40,
     size: 'max',
   });
-  const live = fc.asyncProperty(
-    days,
-    fc.constantFrom(true, true, false),
-    async (steps, hasLocks) => {
-      const day = new Day(hasLocks);
-      day.tabs.push(await day.browser.visit());
-      for (const [name, tab, choice] of steps)
-        await events[name]?.(day, day.tabs[tab % day.tabs.length] as Tab, choice);
-      await settle();
-      expect(await day.findLost()).toEqual([]);
-    },
-  );
-  await fc.assert(live.afterEach(cleanUp), { numRuns: 200, seed: 28 });
+  const live = fc.property(days, fc.constantFrom(true, true, false), async (steps, hasLocks) => {
+    const day = new Day(hasLocks);
+    day.tabs.push(await day.browser.visit());
+    for (const [name, tab, choice] of steps)
+      await events[name]?.(day, day.tabs[tab % day.tabs.length] as Tab, choice);
+    await settle();
+    expect(await day.findLost()).toEqual([]);
+  });
+  await fc.assert(live, { numRuns: 200, seed: 28, plugins: [fc.afterEach(cleanUp)] });
 });

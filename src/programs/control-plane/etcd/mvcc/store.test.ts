@@ -1,6 +1,6 @@
 // Compares the store with a simple reference model that keeps a full copy of the map for each
 // revision.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { KeyValue } from '#wire/etcd/etcd-rpc.ts';
 import { EtcdError } from '../errors.ts';
@@ -74,8 +74,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 describe('the MVCC store', () => {
-  test('matches a simple model at every revision', () => {
-    fc.assert(
+  test('matches a simple model at every revision', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), key, end, (steps, from, to) => {
         let store = new MvccStore();
         const model = new Model();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { presetNames, type PresetName } from '#actions/run.ts';
 import { createTopology } from '#cluster/presets.ts';
@@ -229,7 +229,7 @@ function findDefects(layout: MapLayout): readonly string[] {
 const shop: App = { workloads: 4, replicas: 3, nameLength: 7 };
 
 describe.each(Object.entries(sizes))('%s', (_name, size) => {
-  it.each(presetNames)('%s: nothing overlaps or is clipped', (preset) => {
+  it.each(presetNames)('%s: nothing overlaps or is clipped', async (preset) => {
     const cluster = fc.record({
       nodes: fc.integer({ min: 1, max: 60 }),
       workloads: fc.integer({ min: 1, max: 30 }),
@@ -242,7 +242,7 @@ describe.each(Object.entries(sizes))('%s', (_name, size) => {
       only: fc.constantFrom(...Object.values(partsOfDetail), undefined, undefined, undefined),
     });
 
-    fc.assert(
+    await fc.assert(
       fc.property(
         cluster,
         ({ nodes, layer, controlPlane, openRows, isNamespaceFolded, only, ...app }) => {
@@ -402,31 +402,34 @@ describe('who gets the space', () => {
     },
   );
 
-  it.each(Object.entries(sizes))("%s: nothing moves, whatever a workload's pods do", (_, pane) => {
-    const content = withShop(['a', 'reservations', 'c']);
-    const still = placesOf(layOut(content, pane));
-    const anyPod = fc.record({
-      node: fc.constantFrom('', 'w1-k8s', 'w2-k8s'),
-      mark: fc.constantFrom<PodRecord['mark']>('ready', 'failing', 'terminating'),
-      status: fc.constantFrom('Error', 'Init:CreateContainerConfigError'),
-    });
+  it.each(Object.entries(sizes))(
+    "%s: nothing moves, whatever a workload's pods do",
+    async (_, pane) => {
+      const content = withShop(['a', 'reservations', 'c']);
+      const still = placesOf(layOut(content, pane));
+      const anyPod = fc.record({
+        node: fc.constantFrom('', 'w1-k8s', 'w2-k8s'),
+        mark: fc.constantFrom<PodRecord['mark']>('ready', 'failing', 'terminating'),
+        status: fc.constantFrom('Error', 'Init:CreateContainerConfigError'),
+      });
 
-    fc.assert(
-      fc.property(fc.array(anyPod, { maxLength: 40, size: 'max' }), fc.boolean(), (looks, on) => {
-        const pods = looks.map((look, at) => pod(`p-${at}`, look.node, look));
-        const changed = {
-          ...content,
-          machines: content.machines.map((machine) => ({ ...machine, on })),
-          rows: content.rows.map((row) => ({ ...row, pods })),
-          timedPods: new Set(['pod:p-0']),
-        };
-        const layout = layOut(changed, pane);
-        expect(placesOf(layout)).toEqual(still);
-        expect(findDefects(layout)).toEqual([]);
-      }),
-      { seed: pane.width, numRuns: 20 },
-    );
-  });
+      await fc.assert(
+        fc.property(fc.array(anyPod, { maxLength: 40, size: 'max' }), fc.boolean(), (looks, on) => {
+          const pods = looks.map((look, at) => pod(`p-${at}`, look.node, look));
+          const changed = {
+            ...content,
+            machines: content.machines.map((machine) => ({ ...machine, on })),
+            rows: content.rows.map((row) => ({ ...row, pods })),
+            timedPods: new Set(['pod:p-0']),
+          };
+          const layout = layOut(changed, pane);
+          expect(placesOf(layout)).toEqual(still);
+          expect(findDefects(layout)).toEqual([]);
+        }),
+        { seed: pane.width, numRuns: 20 },
+      );
+    },
+  );
 
   it('has tall pods only while all rows fit', () => {
     const heightFor = (names: string[]) => layOut(withShop(names), size).rows.at(-1)?.marks[0]?.h;

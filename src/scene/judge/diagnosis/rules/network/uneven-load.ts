@@ -5,7 +5,6 @@ import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { standInPrefix } from '#api/core/stand-in-annotations.ts';
-import { groupBy } from '#lib/collections.ts';
 import { parseAddress } from '#wire/address.ts';
 import type { Application } from '../../../../model/application.ts';
 import type { Entry } from '../../../../model/catalog.ts';
@@ -78,7 +77,7 @@ export const unevenLoad: Rule = {
     const sentOver = ({ source, remote, target }: KeptConnection) =>
       total((call) => call.source === source && call.remote === remote && call.target === target);
 
-    for (const connections of groupBy(lasting, ({ service }) => service.ref).values()) {
+    for (const connections of Map.groupBy(lasting, ({ service }) => service.ref).values()) {
       const busiest = connections.reduce((a, b) => (sentOver(b) > sentOver(a) ? b : a));
       const { service } = busiest;
       const most = sentOver(busiest);
