@@ -1,6 +1,5 @@
 // Declares a kind, adding the behavior that most kinds share: metadata checks, a separate status,
 // generation and columns.
-import { merged } from '#lib/merged.ts';
 import type { Column, FieldError, KindDeclaration } from './contract.ts';
 import { definedFields } from '#lib/defined-fields.ts';
 import { sameJson } from '#lib/equality.ts';
@@ -161,7 +160,7 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
     let next: T = object;
     if (hasStatus) {
       const status = parts.initialStatus === undefined ? {} : parts.initialStatus(object);
-      if (status !== undefined) next = merged(next, { status });
+      if (status !== undefined) next = { ...next, status };
     }
 
     if (counted !== false) next = withGeneration(next, 1);

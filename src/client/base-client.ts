@@ -1,5 +1,4 @@
 // Turns the verbs of an ApiClient into requests by path. A subclass decides how to send them.
-import { merged } from '#lib/merged.ts';
 import type { ApiObject, ListOf, Status } from '#api/meta/object.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpResponse } from '#wire/http/http.ts';
@@ -111,12 +110,10 @@ export abstract class BaseClient implements ApiClient {
     options?: RequestOptions & { readonly subresource?: string },
   ): Task<T> {
     const path = resourcePath(ref, namespace, name, options?.subresource);
-    return (yield* this.request(
-      'PATCH',
-      path,
-      patch,
-      merged(options, { headers: merged(options?.headers, { 'content-type': type }) }),
-    )).body as T;
+    return (yield* this.request('PATCH', path, patch, {
+      ...options,
+      headers: { ...options?.headers, 'content-type': type },
+    })).body as T;
   }
 
   *delete(

@@ -1,6 +1,5 @@
 // A REST client for one API server or load balancer: headers, errors, and server-requested retries.
 import { definedFields } from '#lib/defined-fields.ts';
-import { merged } from '#lib/merged.ts';
 import type { Status } from '#api/meta/object.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { DialOptions, TrafficClass, Host } from '#kernel/host.ts';
@@ -87,9 +86,10 @@ class RestClient extends BaseClient implements ClosableApiClient {
       keepAlive,
     });
 
-    const headers: Record<string, string> = merged(jsonHeaders, {
+    const headers: Record<string, string> = {
+      ...jsonHeaders,
       'user-agent': options.userAgent ?? host.process,
-    });
+    };
     if (options.token !== undefined) headers['authorization'] = `Bearer ${options.token}`;
     if (options.impersonate !== undefined) {
       headers['impersonate-user'] = options.impersonate.user;

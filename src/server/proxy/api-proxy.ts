@@ -50,7 +50,7 @@ const maxBodyBytes = 3 * 1024 * 1024;
 /**
  * A response that is larger than a socket's buffer makes Node's HTTP server pause the socket until
  * it's sent. A client that already has the response then sends its next request to the paused
- * parser, and Node 20 drops the connection (HPE_PAUSED). So buffers must hold whole responses. TLS
+ * parser, and Node may drop the connection (HPE_PAUSED). So buffers must hold whole responses. TLS
  * sockets have no separate size option.
  */
 const socketBufferBytes = 64 * 1024 * 1024;

@@ -8,7 +8,7 @@ import {
   type Server,
   type Socket,
 } from 'node:net';
-import { Duplex, Readable, Writable, PassThrough, Writable } from 'node:stream';
+import { Duplex, PassThrough, Readable, Writable } from 'node:stream';
 
 /** Sits between the client and the proxy, so that tests can cut connections as a network would. */
 export class Cutter {

@@ -1,7 +1,6 @@
 // Strategic merge patch: a merge patch that uses the schema to decide which lists to merge, and by
 // which key. Modeled on k8s.io/apimachinery/pkg/util/strategicpatch.
 import { goValue } from '#lang/go/go-value.ts';
-import { merged } from '#lib/merged.ts';
 import type { Json } from '../object.ts';
 import type { PatchSchema } from './schema.ts';
 import {
@@ -50,7 +49,7 @@ function mergeObject(
     base = Object.fromEntries(Object.entries(target).filter(([key]) => keep.has(key)));
   }
 
-  const result: MutableObject = merged(base, {});
+  const result: MutableObject = { ...base };
   let removed: string[] | undefined;
   const keys = Object.keys(patch);
   for (const key of keys) {

@@ -1,6 +1,5 @@
 // The stages of a request: authentication, impersonation, flow control, authorization, then the
 // handler. Each stage traces its decision.
-import { merged } from '#lib/merged.ts';
 import { readDuration } from '#lang/cel/time.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { Status } from '#api/meta/object.ts';
@@ -245,10 +244,11 @@ export class Pipeline {
     const whole = {
       ...response,
       ...(isIndented ? { isIndented } : {}),
-      headers: merged(response.headers, {
+      headers: {
+        ...response.headers,
         ...extra,
         ...(context.audited === undefined ? {} : { 'audit-id': context.audited.id }),
-      }),
+      },
     };
 
     return streams ? { ...answer, response: whole } : whole;

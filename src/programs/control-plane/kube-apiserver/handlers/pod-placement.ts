@@ -1,7 +1,6 @@
 // The pod subresources `binding` and `eviction`, which assign a pod to a node and evict it.
 import { isTerminalPhase } from '#api/core/pod-state.ts';
 import { definedFields } from '#lib/defined-fields.ts';
-import { merged } from '#lib/merged.ts';
 import type { LabelSelector } from '#api/generated/meta-v1.ts';
 import { removeCondition, setCondition, type Condition } from '#api/meta/conditions.ts';
 import { matchesLabelSelector } from '#api/meta/labels.ts';
@@ -38,13 +37,14 @@ function withDisruption(pod: StoredObject, wallMs: number): StoredObject {
 
   return {
     ...pod,
-    status: merged(status, {
+    status: {
+      ...status,
       conditions: setCondition(
         (status['conditions'] ?? []) as readonly Condition[],
         condition,
         formatTime(wallMs),
       ),
-    }),
+    },
   };
 }
 

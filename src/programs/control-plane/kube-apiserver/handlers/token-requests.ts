@@ -1,6 +1,5 @@
 // serviceaccounts/token: a signed, expiring token, bound to a pod (and through it to a node), a
 // secret or a node.
-import { merged } from '#lib/merged.ts';
 import { formatTime } from '#lib/time.ts';
 import type { ApiError } from '#client/api-error.ts';
 import { randomUuid } from '#client/uuid.ts';
@@ -134,10 +133,11 @@ export class TokenRequests {
         namespace: target.namespace,
         creationTimestamp: formatTime(this.host.clock.wallMs()),
       },
-      spec: merged(spec, {
+      spec: {
+        ...spec,
         audiences: aud,
         expirationSeconds: Number(spec['expirationSeconds'] ?? 3600),
-      }),
+      },
       status: { token, expirationTimestamp: formatTime((warnAfter ?? claims.exp) * 1000) },
     };
 

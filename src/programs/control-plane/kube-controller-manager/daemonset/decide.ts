@@ -4,7 +4,6 @@ import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import { toleratesTaint } from '#api/core/tolerations.ts';
 import { append } from '#lib/collections.ts';
 import { ascending } from '#lib/order.ts';
-import { merged } from '#lib/merged.ts';
 import { memoizeByIdentity } from '#lib/memoize.ts';
 import type { DaemonSet, DaemonSetStatus } from '#api/generated/apps-v1.ts';
 import type { Node, Pod, PodSpec, Taint } from '#api/generated/core-v1.ts';
@@ -20,7 +19,8 @@ export function pinToNode(spec: PodSpec, node: string): PodSpec {
   const nodeAffinity = spec.affinity?.nodeAffinity;
   const terms = [{ matchFields: [pin] }];
 
-  return merged(spec, {
+  return {
+    ...spec,
     affinity: {
       ...spec.affinity,
       nodeAffinity: {
@@ -28,7 +28,7 @@ export function pinToNode(spec: PodSpec, node: string): PodSpec {
         requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: terms },
       },
     },
-  });
+  };
 }
 
 export interface Placement {

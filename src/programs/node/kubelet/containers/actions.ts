@@ -1,7 +1,6 @@
 // Computes the actions that bring a pod's sandbox and containers in line with its spec, like
 // kuberuntime's computePodActions.
 import { isSidecar } from '#api/core/pod-resources.ts';
-import { merged } from '#lib/merged.ts';
 import type { Container, Pod } from '#api/generated/core-v1.ts';
 import type { ContainerStatus } from '#wire/node/cri.ts';
 import {
@@ -123,13 +122,14 @@ export function computePodActions(
   });
 
   const isOver = kept === 0 && toStart.length === 0;
-  return merged(base, {
+  return {
+    ...base,
     killPod: isOver,
     initContainersToStart: isOver ? [] : init.toStart,
     containersToStart: toStart,
     ephemeralToStart: isOver ? [] : ephemeral,
     containersToKill: isOver ? [] : toKill,
-  });
+  };
 }
 
 /** Whether the pod needs a (new) sandbox. */

@@ -2,7 +2,6 @@
 import { capabilityMask } from '#api/core/capabilities.ts';
 import { expandVariables } from '#api/core/expand-variables.ts';
 import { shared } from '#lib/memoize.ts';
-import { merged } from '#lib/merged.ts';
 import type { Container, Pod } from '#api/generated/core-v1.ts';
 import { definedFields, nonEmpty, omitEmpty } from '#lib/defined-fields.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
@@ -56,11 +55,12 @@ export function makeSandboxConfig(
     metadata: { name: pod.metadata.name, namespace, uid: uidOf(pod), attempt },
     hostname: hostNetwork ? kubelet.host.hostname : podHostname,
     hostNetwork,
-    labels: merged(pod.metadata.labels, {
+    labels: {
+      ...pod.metadata.labels,
       [podNameLabel]: pod.metadata.name,
       [podNamespaceLabel]: namespace,
       [podUidLabel]: uidOf(pod),
-    }),
+    },
     annotations: pod.metadata.annotations ?? {},
     ...definedFields({
       dns,

@@ -1,7 +1,6 @@
 // Starts a pod's containers, unless they have to wait for a crash backoff, an image or the Service
 // variables. The cause becomes the container's waiting reason.
 import { isSidecar } from '#api/core/pod-resources.ts';
-import { merged } from '#lib/merged.ts';
 import type { Container, EphemeralContainer, Pod } from '#api/generated/core-v1.ts';
 import type { PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -224,13 +223,14 @@ export class ContainerStarter {
     try {
       if (wantsNonRoot(pod, container))
         requireNonRoot(pod, container, yield* this.#imageUser(container));
-      config = merged(makeContainerConfig(kubelet, this.#owner, container, podIP, attempt), {
+      config = {
+        ...makeContainerConfig(kubelet, this.#owner, container, podIP, attempt),
         expected: computeExpectedProgram(pod, container, kubelet.services()),
-      });
+      };
 
       const targetId = this.#targetOf(container);
       if (targetId !== undefined && config.sharesPids === undefined)
-        config = merged(config, { targetId });
+        config = { ...config, targetId };
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error;
       kubelet.record(pod, 'Warning', 'Failed', `Error: ${error.message}`, container.name);

@@ -1,5 +1,4 @@
 // Registers the node, renews its lease every 10 s, and keeps its status up to date.
-import { merged } from '#lib/merged.ts';
 import type { Lease } from '#api/generated/coordination-v1.ts';
 import type { Node, NodeStatus } from '#api/generated/core-v1.ts';
 import { klog } from '#client/klog.ts';
@@ -367,7 +366,7 @@ export class NodeHeartbeat {
       'kube-node-lease',
       {
         ...this.#lease,
-        metadata: merged(owner, this.#lease.metadata),
+        metadata: { ...owner, ...this.#lease.metadata },
         spec: { ...this.#lease.spec, ...spec },
       },
       options,

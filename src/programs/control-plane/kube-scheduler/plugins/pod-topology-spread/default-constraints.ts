@@ -1,6 +1,5 @@
 // The default spread constraints for pods of a Service, ReplicaSet or StatefulSet that don't
 // specify their own (system defaulting).
-import { merged } from '#lib/merged.ts';
 import type { LabelSelector, LabelSelectorRequirement } from '#api/generated/meta-v1.ts';
 import type { ClusterView } from '../../framework.ts';
 import type { PodInfo, SpreadConstraint } from '../../pod-info.ts';
@@ -14,8 +13,8 @@ export function defaultConstraints(pod: PodInfo, view: ClusterView): readonly Sp
 
   const common = { matches, minDomains: 1, honorAffinity: true, honorTaints: false };
   return [
-    merged(common, { topologyKey: 'kubernetes.io/hostname', maxSkew: 3 }),
-    merged(common, { topologyKey: 'topology.kubernetes.io/zone', maxSkew: 5 }),
+    { ...common, topologyKey: 'kubernetes.io/hostname', maxSkew: 3 },
+    { ...common, topologyKey: 'topology.kubernetes.io/zone', maxSkew: 5 },
   ];
 }
 
