@@ -17,5 +17,5 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 'lts/*' }
+        with: { node-version: 26 }
       - run: npm audit --audit-level=high

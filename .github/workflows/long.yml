@@ -41,7 +41,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 20, cache: npm }
+        with: { node-version: 26, cache: npm }
       - uses: azure/setup-kubectl@v4
         id: kubectl
         with: { version: v1.36.2 }

@@ -42,7 +42,7 @@ jobs:
       - uses: actions/configure-pages@v5
         id: pages
       - uses: actions/setup-node@v4
-        with: { node-version: 20, cache: npm }
+        with: { node-version: 26, cache: npm }
       - run: npm ci && npm run build
         env:
           TERRARIUM_URL: ${{ steps.pages.outputs.base_url }}

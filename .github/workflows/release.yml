@@ -28,7 +28,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - name: The tag names the version in package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm ci
@@ -47,9 +47,8 @@ jobs:
       contents: read
       id-token: write
     steps:
-      # Trusted publishing needs npm 11.5.1 or newer, which Node 24 has.
       - uses: actions/setup-node@v4
-        with: { node-version: 24, registry-url: 'https://registry.npmjs.org' }
+        with: { node-version: 26, registry-url: 'https://registry.npmjs.org' }
       - run: gh release download "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --pattern 'kube-terrarium-*.tgz'
         env:
           GH_TOKEN: ${{ github.token }}

@@ -16,8 +16,6 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest version that package.json allows, and the current LTS.
-        node: ['20', 'lts/*']
         # Together, these are what .ci/run runs.
         suite: [test, 'test:cluster', 'test:browser']
     steps:
@@ -25,7 +23,7 @@ jobs:
         # The browser plays the lessons that differ from the parent commit.
         with: { fetch-depth: 2 }
       - uses: actions/setup-node@v4
-        with: { node-version: '${{ matrix.node }}', cache: npm }
+        with: { node-version: 26, cache: npm }
       - run: sudo apt-get update && sudo apt-get install -y fonts-noto-cjk
       - uses: azure/setup-kubectl@v4
         id: kubectl
@@ -53,7 +51,7 @@ jobs:
       - uses: actions/checkout@v4
         with: { path: 'src/내 문서' }
       - uses: actions/setup-node@v4
-        with: { node-version: '20', cache: npm, cache-dependency-path: 'src/*/package-lock.json' }
+        with: { node-version: 26, cache: npm, cache-dependency-path: 'src/*/package-lock.json' }
       - run: npm ci
       # This is the build of `npm start`. The smoke test then starts its server.
       - run: node scripts/build-if-changed.mjs

@@ -17,7 +17,7 @@ jobs:
           repository: ${{ vars.TERRARIUM_REPOSITORY }}
           path: .terrarium
       - uses: actions/setup-node@v4
-        with: { node-version: 'lts/*' }
+        with: { node-version: 26 }
       - name: Build the terrarium command
         working-directory: .terrarium
         run: npm ci && npm run prepack

@@ -32,7 +32,7 @@ const modules = await build({
     js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);',
   },
 });
-// Jest loads CommonJS, and Node 20 has no code cache for modules.
+// Jest loads CommonJS, and so does `load-cluster.ts`, whose code cache ships with the package.
 const commonJs = await build({
   ...common,
   entryPoints: { index: library, cluster: 'src/server/cli/serve.ts' },

@@ -90,7 +90,7 @@ for (let seed = first; seed <= last; seed++)
       fc.constantFrom(...starts),
       fc.uniqueArray(change, { minLength: changesPerScenario, maxLength: changesPerScenario }),
     );
-    const [sample] = await fc.sample(sequence, { seed, numRuns: 1, plugins: [fc.unbiased()] });
+    const [sample] = await fc.sample(fc.noBias(sequence), { seed, numRuns: 1 });
     const [start, rest] = sample ?? ['', []];
 
     console.log(`\n#! scenario random-${kind}-${seed}\n$ ${start}; sleep 15`);
