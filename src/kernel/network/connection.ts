@@ -321,7 +321,7 @@ export class Socket implements Connection {
     }
 
     this.retries = 0;
-    peer.deliver(message, cause);
+    peer.#deliver(message, cause);
   }
 
   private sendAgain(message: Outgoing): void {
@@ -356,7 +356,7 @@ export class Socket implements Connection {
     );
   }
 
-  private deliver(message: Outgoing, cause: number): void {
+  #deliver(message: Outgoing, cause: number): void {
     if (!this.open) return;
     this.lastHeardMs = this.carrier.nowMs;
     if (message.fin) {

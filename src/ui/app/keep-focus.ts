@@ -36,7 +36,7 @@ interface Place {
 export class FocusKeeper {
   /** The latest comes first. */
   private trail: readonly Place[] = [];
-  private timer: ReturnType<typeof setTimeout> | undefined;
+  private isCheckDue = false;
   private opened: string | undefined;
 
   constructor(private readonly page: Page) {
@@ -78,19 +78,20 @@ export class FocusKeeper {
   }
 
   private checkSoon(): void {
+    if (this.isCheckDue) return;
+
     const isLost = this.trail.length > 0 && document.activeElement === document.body;
-    if (
-      isLost ||
-      this.opened !== undefined ||
-      document.activeElement?.closest('[inert], :disabled')
-    )
-      this.timer ??= setTimeout(() => this.check(), graceMs);
+    const isBlocked = document.activeElement?.closest('[inert], :disabled');
+    if (!isLost && !isBlocked && this.opened === undefined) return;
+
+    this.isCheckDue = true;
+    setTimeout(() => this.check(), graceMs);
   }
 
   private check(): void {
     const [last] = this.trail;
     const opened = this.opened === undefined ? undefined : find(this.opened);
-    this.timer = undefined;
+    this.isCheckDue = false;
     this.opened = undefined;
 
     if (opened !== undefined && !opened.contains(document.activeElement)) return focus(opened);
