@@ -159,3 +159,6 @@ export function bytesOfText(text: string): Uint8Array {
 
   return bytes;
 }
+
+/** Whether the text has a NUL, or a byte that isn't part of a valid character. */
+export const isBinary = (text: string): boolean => /\0|\p{Surrogate}/u.test(text);

@@ -34,6 +34,9 @@ const session = new ResumableSession(
 
 let download: 'not-started' | 'started' | 'failed' | 'done' = 'not-started';
 
+/** Requests for the diagnosis, which is deferred. The page sends them unasked, so they mustn't pause the cluster. */
+const heldQueries: ToSession[] = [];
+
 function prefetch(): void {
   if (download === 'not-started') startDownload();
 }
@@ -47,6 +50,7 @@ function startDownload(): void {
       () => {
         download = 'done';
         session.resume();
+        for (const query of heldQueries.splice(0)) session.receive(query);
         send({ kind: 'download', state: 'background' });
         schedule();
         return prepareStandby();
@@ -132,10 +136,13 @@ async function receive(message: ToSession): Promise<void> {
     if (control.expected !== undefined) return void prepareStandby().catch(reportCrash);
   }
 
-  // Skip completions until the download is done. A phone requests them on every keystroke, and they
-  // aren't worth pausing the cluster for.
-  if (message.kind === 'query' && message.query.query === 'completions' && download !== 'done')
-    return send({ kind: 'answer', id: message.id, answer: undefined });
+  if (message.kind === 'query' && download !== 'done') {
+    if (message.query.query === 'apps') return void heldQueries.push(message);
+    // A phone requests completions on every keystroke, and they aren't worth a pause either.
+    if (message.query.query === 'completions')
+      return send({ kind: 'answer', id: message.id, answer: undefined });
+  }
+
   session.receive(message);
   schedule();
 }

@@ -8,14 +8,7 @@ import { findInnerShell } from '#cluster/inner-shell.ts';
 import { lostWrites } from '#cluster/lost-writes.ts';
 import { home } from '#actions/home.ts';
 import { presetNames } from '#actions/run.ts';
-import { answerAccess, answerApps } from '#scene/answer-apps.ts';
 import { findAnsweringPod } from './answering-pod.ts';
-import {
-  findSkippedSteps,
-  findStandInImages,
-} from '#scene/judge/diagnosis/rules/configuration/not-judged.ts';
-import { findAdditions } from '#scene/judge/diagnosis/additions.ts';
-import { findProblems } from '#scene/judge/diagnosis/find-problems.ts';
 import { parseKey, type Stored } from '#scene/record/reducers/stored-object.ts';
 import type { KeyEntry } from '#scene/record/key-store.ts';
 import { findKeyMoment } from '#scene/key-moment.ts';
@@ -59,11 +52,11 @@ const answerers: Answerers = {
   'shell-variables': ({ world }, place) =>
     world.view(place.machine, shellName(place), 'variables') as Answers['shell-variables'],
   'skipped-steps': ({ scene, nowMs }) =>
-    [...findSkippedSteps(scene.applicationAt(nowMs))].map(({ container, step }) => ({
+    [...deferred().findSkippedSteps(scene.applicationAt(nowMs))].map(({ container, step }) => ({
       container,
       step,
     })),
-  'stand-in-images': ({ scene, nowMs }) => findStandInImages(scene.applicationAt(nowMs)),
+  'stand-in-images': ({ scene, nowMs }) => deferred().findStandInImages(scene.applicationAt(nowMs)),
   'answering-pod': ({ scene }, { root }) => findAnsweringPod(scene, root),
   completions: (live, query, atMs) =>
     deferred().completeOn(
@@ -82,17 +75,17 @@ const answerers: Answerers = {
   'complete-yaml': (_live, { text, line, column }) => deferred().completeYaml(text, line, column),
   'explain-yaml': (_live, { text, line, column }) => deferred().explainYaml(text, line, column),
   apps: ({ scene, nowMs }, question, atMs) =>
-    answerApps(scene.applicationAt(Math.min(atMs, nowMs)), question),
+    deferred().answerApps(scene.applicationAt(Math.min(atMs, nowMs)), question),
   timeline: ({ scene, run, nowMs }, question) => {
     const shown = { fromMs: openingMs(run.preset, run.nodes), toMs: nowMs };
     return timelineCode().buildTimeline(scene, shown, question);
   },
   additions: ({ scene, nowMs }) => {
     const app = scene.applicationAt(nowMs);
-    return findAdditions(app, findProblems(app, 0));
+    return deferred().findAdditions(app, deferred().findProblems(app, 0));
   },
   access: ({ scene, nowMs }, { of }, atMs) =>
-    answerAccess(scene.applicationAt(Math.min(atMs, nowMs)), of),
+    deferred().answerAccess(scene.applicationAt(Math.min(atMs, nowMs)), of),
   focus: ({ scene, nowMs }, { of }) => scene.focusOf(of, nowMs),
   'has-story': ({ scene }, { root }) => scene.stories.isEventful(root),
   calls: ({ scene }, { root }) => scene.stories.callsOf(root),

@@ -1,7 +1,7 @@
 // The one editor, in its light form or as Monaco. An error is a short message at its own line.
 import { useMemo, useRef } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
-import { isBinary } from './incoming.ts';
+import { isBinary } from '#lib/byte-text.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { useSize } from '../../design/use-size.ts';

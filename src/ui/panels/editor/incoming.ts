@@ -3,6 +3,7 @@ import type { HomeFile } from '#actions/command.ts';
 import { isPrivateKey, isPrivateName } from '#actions/credentials.ts';
 import { textOfFile } from '#actions/file-text.ts';
 import { isChartArchive, isHomeName } from '#actions/home.ts';
+import { isBinary } from '#lib/byte-text.ts';
 
 export interface Incoming {
   /** Includes the folders that it was uploaded in. */
@@ -45,9 +46,6 @@ const dependencyFolders = [
 /** The folder of installed packages that this file gives away, if any. */
 export const dependencyFolderOf = (name: string): string | undefined =>
   dependencyFolders.map((pattern) => pattern.exec(name)?.[1]).find(Boolean);
-
-/** A NUL, or a byte that isn't part of a valid character (lib/byte-text.ts). */
-export const isBinary = (text: string): boolean => /\0|\p{Surrogate}/u.test(text);
 
 /** Reading a file is mostly waiting, so this many are read at once. */
 const batchSize = 100;
