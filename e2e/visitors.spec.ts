@@ -147,7 +147,7 @@ test("a call that isn't in the manifests is said to be unknown, and can be added
   await terrarium.view('apps');
 
   const note = page.locator('[data-unknown-calls]');
-  await expect(note).toContainText('no calls to db');
+  await expect(note).toContainText('only the calls to db');
   await note.getByRole('button').click();
   await page.getByRole('menuitem', { name: 'From api' }).click();
   await page.getByRole('menuitemcheckbox', { name: 'db' }).click();

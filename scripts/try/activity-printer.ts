@@ -1,5 +1,6 @@
 // Prints the health line, Problems and Activity of a run, for print-activity.ts.
 import type { Apps } from '#scene/answer-apps.ts';
+import { questionsToAsk } from '#scene/model/asked-question.ts';
 import { say } from '#scene/tell/story/testing/words.ts';
 import { Activity } from '#session/playback/activity.ts';
 import { Outcomes } from '#session/playback/outcomes.ts';
@@ -63,7 +64,7 @@ export class ActivityPrinter {
 
   private printDiagnosis(): void {
     const { live } = this;
-    const { health, problems } = answer(live, { query: 'apps' }, Infinity) as Apps;
+    const { health, problems, questions } = answer(live, { query: 'apps' }, Infinity) as Apps;
     const span = { fromMs: this.lookedMs, toMs: live.nowMs };
     const counts = live.scene.visits.all.map((each) => JSON.stringify(each.counts.between(span)));
     const others = health.otherProblems ? ` (+${health.otherProblems})` : '';
@@ -86,6 +87,11 @@ export class ActivityPrinter {
       const body = `${sentences} ${evidence ? `<<${evidence.text.slice(0, 200)}` : ''}`;
       const text = this.isNew(`problem ${en(title)}`, body) ? `(${rule}) ${body}` : '(same)';
       console.log(`  - [${level}] ${en(title)} :: ${text}`);
+    }
+
+    for (const { sentence, answers } of questionsToAsk(questions)) {
+      const lines = answers.map(({ label, line }) => `${en(label)}: ${line}`);
+      console.log([`  ? ${en(sentence)}`, ...lines].join('\n      '));
     }
   }
 

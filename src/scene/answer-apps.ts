@@ -6,6 +6,8 @@ import { grantsOf, type Grant } from './draw/apps/access.ts';
 import type { Application } from './model/application.ts';
 import type { Ref } from './model/catalog.ts';
 import { deriveGraph } from './draw/apps/derive-graph.ts';
+import { askQuestions } from './model/apps/answers.ts';
+import type { AskedQuestion } from './model/asked-question.ts';
 import type { AppGraph } from './model/apps/graph.ts';
 import { planGraph } from './draw/apps/plan.ts';
 import type { MapDetails, MapQuestion } from './draw/map/details.ts';
@@ -27,6 +29,7 @@ export interface AppsQuestion {
 /** The picture of all applications at one moment, with their problems. It is plain data. */
 export interface Apps extends AppGraph, Diagnosis {
   readonly sites: readonly Site[];
+  readonly questions: readonly AskedQuestion[];
   readonly additions: Additions;
   readonly map?: MapDetails | undefined;
 }
@@ -41,6 +44,7 @@ export function answerApps(app: Application, { plan = [], map }: AppsQuestion): 
     ...(tryPlan(app, plan) ?? deriveGraph(app)),
     ...diagnosis,
     sites: sitesOf(app),
+    questions: askQuestions(app),
     additions: findAdditions(app, diagnosis.problems),
     map: map && mapCode().describeMap(app, map),
   };

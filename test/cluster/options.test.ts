@@ -3,7 +3,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createCluster } from '#cluster/create-cluster.ts';
 import { shellPrograms } from '#programs/tools/shell/programs.ts';
-import { findTemplateOwner, annotationPatchLine } from '#ui/store/commands/annotate-stand-in.ts';
+import { findTemplateOwner, annotationPatchLine } from '#scene/model/stand-in-patch.ts';
 import { run, words } from '../testing/commands.ts';
 import { agnhost } from '../testing/conformance-bench.ts';
 import { laptopOf } from '../testing/laptop.ts';

@@ -64,6 +64,14 @@ function readCall(word: string): DeclaredCall | undefined {
   return between(Number(port), 1, 65_535) === undefined ? undefined : { host, port: Number(port) };
 }
 
+const ports: Format<readonly number[]> = {
+  expects: 'a list of ports such as 8080',
+  read(text) {
+    const read = text.split(/[\s,]+/).map((word) => (/^\d+$/.test(word) ? Number(word) : 0));
+    return read.every((port) => between(port, 1, 65_535)) ? [...new Set(read)] : undefined;
+  },
+};
+
 const failOrIgnore: Format<'fail' | 'ignore'> = {
   expects: 'fail or ignore',
   read: (text) => (text === 'fail' || text === 'ignore' ? text : undefined),
@@ -82,6 +90,7 @@ const paths: Format<readonly string[]> = {
  * and memory as bytes.
  */
 export const standInAnnotations = {
+  'listens-on': ports,
   'listens-after': durationMsOr('never'),
   'ends-after': durationMsOr('never'),
   'exit-code': exitCode,

@@ -44,7 +44,7 @@ export async function takeSnapshot(page: Page): Promise<void> {
   const shown = {
     build,
     records: [...page.scene.records()],
-    apps: { spaces, disks, rates, dropped, problems, sites, additions, health },
+    apps: { spaces, disks, rates, dropped, problems, sites, questions: [], additions, health },
   };
   const [copy, files] = await Promise.all([
     page.session.query({ query: 'copy' }),

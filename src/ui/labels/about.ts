@@ -152,6 +152,7 @@ export const aboutLabels = defineTexts('about:', {
   'tell.fixed':
     "You can't change the pods in {{kind}} {{name}} here. Add stand-in.terrarium/… annotations to the pod template in your manifest.",
   'tell.listens-after': 'Listens after',
+  'tell.listens-on': 'Listens on ports',
   'tell.ends-after': 'Exits after',
   'tell.exit-code': 'Exit code',
   'tell.stops-after-sigterm': 'Stops after SIGTERM',

@@ -62,7 +62,11 @@ function* serve(
   behavior: StandInBehavior,
 ): Task<number> {
   const tls = standInIdentity(host);
-  const ports = inferPorts(facts, args, host.env).map((each) => ({ ...each, tls }));
+  const inferred = inferPorts(facts, args, host.env);
+  const told = behavior['listens-on']?.map(
+    (port): AppPort => inferred.find((each) => each.port === port) ?? { port, isOptional: true },
+  );
+  const ports = (told ?? inferred).map((each) => ({ ...each, tls }));
   const calls = new Calls(host, args, facts.expected, behavior);
   const processor = new Processor(host);
   traceAssumed(host, 'ports', facts.image);

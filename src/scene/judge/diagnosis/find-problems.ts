@@ -390,7 +390,8 @@ function foldFailingRequests(found: readonly Found[]): readonly Found[] {
       );
     if (cause === undefined) continue;
 
-    const proven: Found = { ...cause, level: 'broken', certainty: 'known', facts };
+    // That a stand-in fails as we assumed proves nothing about the real program.
+    const proven: Found = { ...cause, level: 'broken', facts };
     all = all.filter((each) => each !== symptom).map((each) => (each === cause ? proven : each));
   }
 

@@ -19,6 +19,7 @@ import { Words } from '../../design/Words.tsx';
 import css from './activity.module.css';
 import type { Sentence } from '#text/text.ts';
 import { shortMachine } from '#scene/record/names.ts';
+import { readAnswer } from '#scene/model/stand-in-patch.ts';
 import { Outcome } from './Outcome.tsx';
 
 /** Older entries are drawn on request, so that a long visit stays as quick as a short one. */
@@ -187,6 +188,12 @@ function Title({ entry: { file, line, actions } }: { readonly entry: Entry }) {
   if (/^kubectl apply( -f \S+){3,}$/.test(line))
     return <b title={line}>{say(texts.appliedAll({ count: line.split(' -f ').length - 1 }))}</b>;
   if (line === '') return <b>{mergeActions(actions).map(say).join(' ').replace(/\.$/, '')}</b>;
+
+  const answer = readAnswer(line);
+  if (answer !== undefined) {
+    const calls = answer.value === 'none' ? texts.saidNoCalls : texts.saidCalls;
+    return <b title={line}>{say((answer.key === 'calls' ? calls : texts.saidPort)(answer))}</b>;
+  }
 
   const start = line.slice(0, maxLineLength).split('\n')[0];
   return (

@@ -1,4 +1,5 @@
 // What the open entry keeps in view above its chapters: its cost, what is down, where things stand, and what to do next.
+import { readAnswer } from '#scene/model/stand-in-patch.ts';
 import type { Entry } from '#session/protocol.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
@@ -11,6 +12,7 @@ import { NewClusterNote } from './DemoNotes.tsx';
 import { FirstVisitors } from './FirstVisitors.tsx';
 import { NextAction, OutcomeLinks } from './Links.tsx';
 import { startsVisitors } from './next-action.ts';
+import { Questions } from './Questions.tsx';
 import { texts } from './texts.ts';
 import { longestRequestMs } from '#scene/record/request-counts.ts';
 import css from './activity.module.css';
@@ -45,6 +47,8 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
   const { workloads = [], isOlder = false } = told ?? {};
   const sentence = told?.sentence ?? placeholderOf(entry, awaitsPlay);
   const awaitsChapters = isAheadOfMap && entry.line !== '' && !entry.isFault;
+  // The remaining questions follow an answer to its own entry.
+  const isOfApply = !isPast && (isApplyLine(entry.line) || readAnswer(entry.line) !== undefined);
   const isFinal = entry.end !== undefined && !isAheadOfMap && !isPast;
 
   return (
@@ -71,12 +75,13 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
           {!isPast && <OutcomeLinks entry={entry} isCaughtUp={!isAheadOfMap} />}
         </div>
       )}
+      {isOfApply && <Questions entry={entry} />}
       {!isPast && (
         <div className={css.next}>
           <NextAction entry={entry} isCaughtUp={!isAheadOfMap} />
         </div>
       )}
-      {!isPast && isNewest && isApplyLine(entry.line) && <FirstVisitors />}
+      {isOfApply && isNewest && <FirstVisitors />}
       {isFirst && <NewClusterNote />}
     </>
   );

@@ -4,6 +4,7 @@ import { isFollowUp } from '#actions/undo-step.ts';
 import { isSystemNamespace } from '#scene/model/application.ts';
 import { parseRef } from '#scene/model/catalog.ts';
 import type { Site } from '#scene/model/sites.ts';
+import { readAnswer } from '#scene/model/stand-in-patch.ts';
 import type { Page } from '../../store/page.ts';
 import { takeOffer } from '../../store/commands/actions.ts';
 import { whenFinished } from '../../store/commands/add-ons.ts';
@@ -28,7 +29,7 @@ export function awaitsFirstVisitors(page: Page): boolean {
 
 /**
  * Call as soon as the run has accepted the Apply of `line`. `finished` resolves after its add-ons.
- * Any other input, an Undo or another cluster ends the wait.
+ * Any input other than an answer, an Undo or another cluster ends the wait.
  */
 export function sendFirstVisitors(page: Page, line: string, finished: Promise<void>): void {
   const { apps, errors, run, session } = page;
@@ -41,6 +42,12 @@ export function sendFirstVisitors(page: Page, line: string, finished: Promise<vo
     const site = frontDoorOf(page);
     if (!isDue || !isWatching || site?.isReady !== true) return;
 
+    // They would fail only because of what we assume about its port.
+    const isPortUnknown = apps.state.questions.some(
+      ({ kind, workload }) => kind === 'port' && site.workloads.includes(workload),
+    );
+    if (isPortUnknown) return;
+
     stop();
 
     const visitors = visitorsFor(page, site.service, site);
@@ -50,7 +57,9 @@ export function sendFirstVisitors(page: Page, line: string, finished: Promise<vo
 
   // After an add-on with CRDs, the page runs the line again, without its file.
   const isPartOfApply = (command: Command): boolean =>
-    isFollowUp(command) || (command.do === 'run' && command.line === line && !command.file);
+    isFollowUp(command) ||
+    (command.do === 'run' &&
+      ((command.line === line && !command.file) || readAnswer(command.line) !== undefined));
 
   const subscriptions = [
     apps.subscribe(check),

@@ -11,12 +11,13 @@ import { runAndTell } from '../../store/commands/actions.ts';
 import { useAnswer } from '../../store/hooks/use-answer.ts';
 import panels from '../panels.module.css';
 import css from './inspector.module.css';
-import { findTemplateOwner, annotationPatchLine } from '../../store/commands/annotate-stand-in.ts';
+import { findTemplateOwner, annotationPatchLine } from '#scene/model/stand-in-patch.ts';
 import { useScene, usePage } from '../../store/hooks/use-page.ts';
 import { aboutLabels } from '../../labels/about.ts';
 import { useFormState } from '../../store/hooks/use-stored.ts';
 
 const examples: Readonly<Record<string, string>> = {
+  'listens-on': '8080',
   'listens-after': '40s',
   'ends-after': '2m',
   'exit-code': '1',

@@ -4,7 +4,7 @@ import { say } from '../../i18n/say.ts';
 import type { MenuItem } from '../../design/Menu.tsx';
 import { runFromMenu } from '../../store/commands/actions.ts';
 import type { Page } from '../../store/page.ts';
-import { annotationPatchLine } from '../../store/commands/annotate-stand-in.ts';
+import { annotationPatchLine } from '#scene/model/stand-in-patch.ts';
 import { appsLabels } from '../../labels/apps.ts';
 
 /**

@@ -61,7 +61,8 @@ function changedLines(patch: string): readonly string[] {
   });
 }
 
-export default function TriedRepair({ problem: { rule, object } }: { readonly problem: Problem }) {
+export default function TriedRepair({ problem }: { readonly problem: Problem }) {
+  const { rule, object, certainty } = problem;
   const page = usePage();
   const say = useSay();
   const [tried, setTried] = useState<Tried>();
@@ -94,6 +95,7 @@ export default function TriedRepair({ problem: { rule, object } }: { readonly pr
   const { outcome, changes = [] } = tried ?? {};
   let words = texts.trying();
   if (outcome?.verdict === 'fails') words = texts.fails({ left: say(outcome.left) });
+  else if (outcome?.verdict === 'helps' && certainty !== 'known') words = texts.helpsStandIn();
   else if (outcome !== undefined) words = texts[outcome.verdict]();
   return (
     <div ref={box} className={css.repair} data-repair={outcome?.verdict ?? 'trying'}>

@@ -17,6 +17,8 @@ export const texts = defineTexts('problems', {
   tryRepair: 'Try a fix',
   trying: 'Trying it on a copy of your cluster…',
   helps: 'This fix worked on a copy of your cluster',
+  helpsStandIn:
+    'This change helped on a copy of your cluster, but the problem is only assumed. Check it against your app first',
   recreate:
     'Applying it wasn’t enough. The object had to be recreated, as with `kubectl replace --force`.',
   fails: 'The usual fix didn’t work on a copy of your cluster: {{left}}.',

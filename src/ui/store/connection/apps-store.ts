@@ -91,6 +91,7 @@ export class AppsStore extends Store<AppsState> {
       dropped: {},
       problems: [],
       sites: [],
+      questions: [],
       additions: noAdditions,
       health: undefined,
       addedByApply: noAdditions,
@@ -159,8 +160,20 @@ export class AppsStore extends Store<AppsState> {
 
   /** Stores a new description of the application. Parts that did not change keep their identity. */
   showApps(apps: ShownApps): void {
-    const { spaces, disks, rates, dropped, problems, sites, additions, health, map } = this.state;
-    const before = { spaces, disks, rates, dropped, problems, sites, additions, health, map };
+    const { spaces, disks, rates, dropped, problems, sites, questions, additions, health, map } =
+      this.state;
+    const before = {
+      spaces,
+      disks,
+      rates,
+      dropped,
+      problems,
+      sites,
+      questions,
+      additions,
+      health,
+      map,
+    };
     const after = share(before, { map: undefined, ...apps });
     if (after !== before) this.setState(after);
   }
@@ -202,7 +215,8 @@ export class AppsStore extends Store<AppsState> {
   /** Call when another run is shown. The diagnosis of one cluster must not stand beside another's picture. */
   forgetRun(keepsDiagnosis: boolean): void {
     this.setState({ addedByApply: noAdditions, refusesAddOns: false });
-    if (!keepsDiagnosis) this.setState({ problems: [], additions: noAdditions, health: undefined });
+    if (!keepsDiagnosis)
+      this.setState({ problems: [], questions: [], additions: noAdditions, health: undefined });
   }
 
   /** Like `refresh`, but with a pause between two queries. */

@@ -1,5 +1,6 @@
 // The most commonly asked-about errors, each as a small test input that we wrote: the symptom a
 // user would see, the cause the diagnosis must report, and the fix that must resolve it.
+import { annotationPatchLine } from '../../../model/stand-in-patch.ts';
 import type { Command } from '#actions/command.ts';
 
 export interface AskedError {
@@ -326,6 +327,9 @@ export const askedErrors: readonly AskedError[] = [
     rule: 'wrong-target-port',
     level: 'warning',
     shows: ['declare only `3000`'],
+    fix:
+      annotationPatchLine({ kind: 'Deployment', name: 'web' }, 'default', { 'listens-on': '80' }) ??
+      '',
   },
   {
     name: 'port-name',

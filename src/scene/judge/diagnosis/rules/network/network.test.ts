@@ -152,7 +152,7 @@ describe("a Service's port", () => {
     expect(
       withWeb({ ...standIn, ...declares(http) }).service('web').explanation,
     ).toMatchInlineSnapshot(
-      `"warning (assumed) wrong-target-port: Service \`web\` targets port \`80\`, but the containers in \`web\` declare only \`8080\`."`,
+      `"warning (assumed) wrong-target-port: Service \`web\` targets port \`80\`, but the containers in \`web\` declare only \`8080\`. Terrarium assumes that the app listens nowhere else."`,
     ));
   it('targets a loopback listener', () =>
     expect(withWeb({ listens: ['127.0.0.1:80'] }).service('web').explanation).toMatchInlineSnapshot(

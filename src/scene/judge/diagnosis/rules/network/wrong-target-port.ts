@@ -25,7 +25,7 @@ const texts = defineTexts('problem.wrong-target-port', {
   unnamed:
     'Service `{{name}}` targets a port named `{{port}}`, but `{{workload}}` has no named ports.',
   declared:
-    'Service `{{name}}` targets port `{{port}}`, but the containers in `{{workload}}` declare only `{{open}}`.',
+    'Service `{{name}}` targets port `{{port}}`, but the containers in `{{workload}}` declare only `{{open}}`. Terrarium assumes that the app listens nowhere else.',
   bypassed:
     'Service `{{name}}` forwards port `{{exposed}}` to `{{port}}`, which no container declares, although the app in `{{workload}}` listens on `{{exposed}}`.',
   loopback:
@@ -101,7 +101,8 @@ function checkNumbers(
     field,
     sentence: isKnown ? texts.usual(params) : texts.declared(params),
     settings: ofClosedPort(app, service, pod),
-    repair: setField(service, field, open[0]),
+    // If the assumption is wrong, this edit would break an app that works.
+    repair: isKnown ? setField(service, field, open[0]) : undefined,
   };
 }
 

@@ -1,6 +1,6 @@
-// Builds the kubectl command that sets new annotations for a pod's stand-in.
+// Writes and reads the kubectl command that sets new annotations for a pod's stand-in.
 import { standInPrefix } from '#api/core/stand-in-annotations.ts';
-import type { ObjectRecord, PodRecord } from '#scene/record/records.ts';
+import type { ObjectRecord, PodRecord } from '../record/records.ts';
 
 type Named = { readonly kind: string; readonly name: string };
 
@@ -48,4 +48,14 @@ export function annotationPatchLine(
     default:
       return undefined;
   }
+}
+
+const answerLine = new RegExp(
+  String.raw`^kubectl patch \w+ (\S+) .*"annotations":\{"${standInPrefix}(calls|listens-on)[^"]*":"([^"]+)"\}+'( --dry-run[^;&]*)?$`,
+);
+
+/** What a line from `annotationPatchLine` says, if it sets only a workload's calls or its ports. */
+export function readAnswer(line: string) {
+  const [, name, key, value = ''] = answerLine.exec(line) ?? [];
+  return name === undefined ? undefined : { name, key, value };
 }

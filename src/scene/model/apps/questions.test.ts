@@ -1,0 +1,119 @@
+import { describe, expect, it } from 'vitest';
+import {
+  cluster,
+  standIn,
+  type LiteralCluster,
+  type WorkloadParts,
+} from '../../judge/diagnosis/testing/literal-cluster.ts';
+import { say } from '../../tell/story/testing/words.ts';
+import { questionsToAsk } from '../asked-question.ts';
+import { annotationPatchLine, readAnswer } from '../stand-in-patch.ts';
+import { askQuestions } from './answers.ts';
+import { openQuestions } from './questions.ts';
+
+/** Each question that is asked, with the annotation's value for each answer. */
+const asked = (given: LiteralCluster) =>
+  questionsToAsk(askQuestions(given.application())).map(({ sentence, answers }) => {
+    const values = answers.map(
+      ({ label, line }) => `${say('en', label)}=${readAnswer(line)?.value}`,
+    );
+
+    return `${say('en', sentence).split('?')[0]}? ${values.join(' | ')}`;
+  });
+
+const told = (key: string, value: string) => ({ [`stand-in.terrarium/${key}`]: value });
+const names = (host: string) => ({ container: { env: [{ name: 'DB_HOST', value: host }] } });
+const withApp = (given: LiteralCluster, name: string, parts: WorkloadParts = {}) =>
+  given.workload(name, { ...standIn, ...parts }).service(name);
+const withDatabase = (given: LiteralCluster, name = 'db', image = 'postgres:16') =>
+  given.workload(name, { container: { image } }).service(name, { ports: [{ port: 5432 }] });
+const site = (parts?: WorkloadParts) => withDatabase(withApp(cluster(), 'web', parts));
+
+describe('a port', () => {
+  const mismatch = (parts: WorkloadParts = {}) =>
+    withApp(cluster(), 'web', { listens: [3000], ...parts });
+  const annotations = told('listens-on', '3000');
+
+  it('is asked for with both numbers', () =>
+    expect(asked(mismatch())).toEqual(['Which port does web listen on? 80=80 | 3000=3000']));
+  it("keeps another Service's port open", () =>
+    expect(
+      asked(mismatch().service('other', { selector: { app: 'web' }, ports: [{ port: 3000 }] })),
+    ).toEqual(['Which port does web listen on? 80=80, 3000 | 3000=3000']));
+  it.each([
+    ['the target is open', { listens: [80] }],
+    ['the program is simulated', { facts: { program: 'nginx' } }],
+    ['the new pods are yet to come', { annotations }],
+  ])("isn't asked for if %s", (_, parts) => expect(asked(mismatch(parts))).toEqual([]));
+  it('has a fix only once the author has confirmed it', () => {
+    const container = { ports: [{ containerPort: 3000 }] };
+    const confirmed = mismatch({ container, annotations, metadata: { annotations } });
+
+    expect(mismatch({ container }).problems).toMatchObject([
+      { certainty: 'assumed', repair: undefined },
+    ]);
+    expect(confirmed.problems).toMatchObject([{ certainty: 'known', repair: [{ value: 3000 }] }]);
+    expect(openQuestions(confirmed.application())).toEqual([]);
+  });
+});
+
+describe('a call to a database', () => {
+  const yesOrNo = ['Does web call db? Yes=db | No=none'];
+
+  it('is asked about', () => expect(asked(site())).toEqual(yesOrNo));
+  it('is asked about although a Job and an admin tool name it', () => {
+    const tool = { container: { ...names('db').container, image: 'adminer' } };
+    const given = site().workload('migrate', { kind: 'Job', ...names('db') });
+    expect(asked(withApp(given, 'admin', tool))).toEqual(yesOrNo);
+  });
+  it('takes one answer for two databases', () =>
+    expect(asked(withDatabase(site(), 'cache', 'redis'))).toEqual([
+      'Which of these does web call? cache=cache | db=db | Both=cache, db | None of these=none',
+    ]));
+  it('keeps the calls that are known', () =>
+    expect(asked(withDatabase(site(names('cache')), 'cache', 'redis'))).toEqual([
+      'Does web call db? Yes=cache, db | No=cache',
+    ]));
+  it('may go through another Service', () =>
+    expect(asked(withApp(site(), 'api', names('db')))).toEqual([
+      'Does web call api? Yes=api | No=none',
+    ]));
+  it('is one of at most three questions', () =>
+    expect(
+      asked(['a', 'b', 'c'].reduce((given, name) => withApp(given, name), site())),
+    ).toHaveLength(3));
+  it.each([
+    ['a setting names it', names('db')],
+    ['the answer was no', { annotations: told('calls', 'none') }],
+    ['the caller is a Job', { kind: 'Job' }],
+  ])('is no question if %s', (_, parts) =>
+    expect(openQuestions(site(parts).application())).toEqual([]),
+  );
+
+  const keeping = (mountPath: string) =>
+    site({
+      container: { volumeMounts: [{ name: 'files', mountPath }] },
+      template: { volumes: [{ name: 'files', emptyDir: {} }] },
+    });
+  it.each([
+    ['during a fault', site().controlPlane().powerOff('w2')],
+    ['if the restart would lose files', keeping('/uploads')],
+    ['if nothing would restart', site({ own: { spec: { paused: true } } })],
+  ])("stays open, but isn't asked about, %s", (_, given) => {
+    expect(openQuestions(given.application())).toHaveLength(1);
+    expect(asked(given)).toEqual([]);
+  });
+  it('may cost temporary files', () => expect(asked(keeping('/tmp'))).toEqual(yesOrNo));
+});
+
+it('recognizes only an answer as one', () => {
+  const read = (kind: string, values: Record<string, string>) =>
+    readAnswer(annotationPatchLine({ kind, name: 'web' }, 'team', values) ?? '');
+
+  expect(read('Pod', { 'listens-on.app': '80' })).toEqual({
+    name: 'web',
+    key: 'listens-on',
+    value: '80',
+  });
+  expect(read('Deployment', { calls: 'db', fails: '5%' })).toBeUndefined();
+});
