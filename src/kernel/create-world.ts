@@ -58,6 +58,7 @@ export class SimWorld implements World, KernelWorld {
   fileUseSink: KernelWorld['fileUseSink'];
   private reportSink: ((report: TraceEvent) => void) | undefined;
   private sink: ((event: TraceEvent) => void) | undefined;
+  private typeSink: { readonly type: string; readonly sink: (data: TraceData) => void } | undefined;
   private lastEvent = 0;
   private lastProcess = 0;
 
@@ -205,6 +206,10 @@ export class SimWorld implements World, KernelWorld {
     return true;
   }
 
+  onEvent(type: string, sink: (data: TraceData) => void): void {
+    this.typeSink = { type, sink };
+  }
+
   onTrace(sink: (event: TraceEvent) => void): void {
     this.sink = sink;
   }
@@ -241,6 +246,7 @@ export class SimWorld implements World, KernelWorld {
             (data as { readonly lost: boolean }).lost ? messageCodes.lost : messageCodes.delivered,
           )
         : this.countEvent(this.typeHash(data.type));
+    if (data.type === this.typeSink?.type) this.typeSink.sink(data);
     if (this.sink !== undefined)
       this.sink({
         id,

@@ -288,6 +288,8 @@ export interface World {
    * assigned, so the history is the same.
    */
   onTrace(sink: (event: TraceEvent) => void): void;
+  /** Sets the single sink for one type of event. Unlike `onTrace`, it doesn't slow down the others. */
+  onEvent(type: string, sink: (data: TraceData) => void): void;
   /** Sets the single sink for reports (see `Trace.report`). A report's id is that of the latest event. */
   onReport(sink: (report: TraceEvent) => void): void;
   /**

@@ -50,7 +50,7 @@ export const mistakes = defineTexts('figure', {
   tooLong:
     'This step makes the figure too long. The limits are {{seconds}} seconds of playback and {{minutes}} simulated minutes.',
   stopped: 'The simulation stopped: {{why}}',
-  tooSlow: 'This figure takes too long to simulate on this device.',
+  tooSlow: 'This figure takes more than {{minutes}} minutes to simulate on this device.',
 });
 
 /** Thrown for a script's first mistake. */

@@ -35,7 +35,8 @@ function bench(speed: number) {
   };
   const performed: { id: number; lagMs: number }[] = [];
   const perform = ({ id }: { id: number }) => performed.push({ id, lagMs: realMs - world.nowMs });
-  const pump = new Pump({ world, perform } as unknown as RecordedRun, speed, (error) => {
+  const run = { world, perform, checkSize: () => undefined };
+  const pump = new Pump(run as unknown as RecordedRun, speed, (error) => {
     throw error;
   });
   pump.start();

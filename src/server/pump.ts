@@ -146,6 +146,7 @@ export class Pump {
         isDone(),
     );
 
+    this.run.checkSize('server');
     return isCutShort;
   }
 

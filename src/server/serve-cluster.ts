@@ -122,6 +122,7 @@ export async function serveCluster(options: ServeOptions): Promise<ServedCluster
     saved === undefined ? linesOf(options.snapshot) : readLines(options.stateFile as string);
   const replayed = lines === undefined ? undefined : await replay(run, lines, options.onReplay);
   if (replayed === undefined) await boot(run, clockMs);
+  else run.objectCount.grantRoom(run.objectLimit('server'));
 
   const identity = makeIdentity(
     [

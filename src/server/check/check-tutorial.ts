@@ -70,6 +70,8 @@ function startCluster(run: Run): Cluster {
     nowMs: () => live.nowMs,
     async tick() {
       live.advance(live.nowMs + tickMs);
+      // The tutorial's readers will run it in a page.
+      live.checkSize('page');
       deliver();
     },
     async send(command) {

@@ -4,6 +4,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { isMainThread, workerData } from 'node:worker_threads';
+import { TooManyObjects } from '#session/run/object-limit.ts';
 import { bootSnapshots } from '#session/run/open-cluster.ts';
 import { readPackedStart } from './packed-snapshots.ts';
 import { readManifests } from './manifests.ts';
@@ -43,7 +44,8 @@ function stop(code: number): void {
 }
 
 function crash({ preset, seed }: ServeFlags, error: unknown): void {
-  console.error(error instanceof Error ? (error.stack ?? error.message) : String(error));
+  if (error instanceof TooManyObjects) console.error(error.message);
+  else console.error(error instanceof Error ? (error.stack ?? error.message) : String(error));
   console.error(`the simulation has stopped: --preset ${preset} --seed ${seed}`);
   stop(1);
 }

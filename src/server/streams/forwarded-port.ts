@@ -141,7 +141,8 @@ export class ForwardedPort {
 
   async serve(incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
     const bytes = await readBytes(incoming, maxBodyBytes);
-    if (bytes === 'too large') return void outgoing.writeHead(413).end();
+    if (bytes === 'too large')
+      return void outgoing.writeHead(413).end(`the limit is ${maxBodyBytes} bytes\n`);
     if (bytes === 'gone' || this.done) return void outgoing.destroy();
 
     const stream = this.nextStream;

@@ -224,7 +224,8 @@ export class SpdySession {
     );
 
     const bytes = Buffer.concat(this.inflated);
-    if (bytes.length > maxFrameBytes) throw new Error('headers are too long');
+    if (bytes.length > maxFrameBytes)
+      throw new Error(`headers are longer than ${maxFrameBytes} bytes`);
 
     const headers = new Map<string, string>();
     let at = 0;

@@ -147,6 +147,7 @@ export function decodeLink(text: string): {
     return problem(
       'too-long',
       `this link is too long: ${link.length} characters, at most ${maxLinkCharacters}`,
+      { most: maxLinkCharacters },
     );
 
   let value: unknown;

@@ -69,3 +69,5 @@ export interface Opening {
 /** A link's size limits: characters of text, and bytes of inflated JSON. */
 export const maxLinkCharacters = 200_000;
 export const maxLinkBytes = 4 * 1024 * 1024;
+/** The same, as the parameters of a message. */
+export const linkLimits = { characters: maxLinkCharacters, megabytes: maxLinkBytes / 2 ** 20 };

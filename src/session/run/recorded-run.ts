@@ -6,6 +6,8 @@ import type { World } from '#kernel/world.ts';
 import { downloadPath, failedDownloadPath } from '#wire/downloads.ts';
 import { validateCommand } from './commands.ts';
 import { GatewayClient } from './gateway-client.ts';
+import { maxObjects, ObjectCount, type Host } from './object-limit.ts';
+import type { EtcdEvent } from '#programs/control-plane/etcd/events.ts';
 import type { OpenedWorld, OpenWorld } from './open-world.ts';
 import type { Command, ExternalRequestHead, HomeFile } from '#actions/command.ts';
 import type { SkippedInput } from '../protocol.ts';
@@ -38,6 +40,7 @@ export class RecordedRun {
   readonly terminals: Terminals;
   readonly gatewayClient: GatewayClient;
   readonly opened: OpenedWorld;
+  readonly objectCount = new ObjectCount();
   /** The virtual time at which the run begins. */
   readonly startMs: number;
   private readonly base: Run;
@@ -61,6 +64,9 @@ export class RecordedRun {
     const { world, machines, gateway } = this.opened;
     this.world = world;
     this.startMs = world.nowMs;
+    world.onEvent('etcd.revision', (data) =>
+      this.objectCount.see((data as EtcdEvent & { readonly type: 'etcd.revision' }).changes),
+    );
     this.terminals = new Terminals(world);
     this.gatewayClient = new GatewayClient(
       world,
@@ -86,6 +92,17 @@ export class RecordedRun {
   /** The number of inputs that haven't been played yet. */
   get waitingCount(): number {
     return this.waiting.length;
+  }
+
+  objectLimit(host: Host): number {
+    return maxObjects(host, this.base.nodes);
+  }
+
+  /** Call between slices of time. @throws `TooManyObjects`. */
+  checkSize(host: Host): void {
+    // A queued input may still scale down, as when the user corrected a typo.
+    if (this.waiting.length > 0) this.objectCount.checkStored(this.objectLimit(host));
+    else this.objectCount.checkWanted(this.objectLimit(host));
   }
 
   /** The number of inputs that have been played. */

@@ -22,11 +22,15 @@ export function Problem() {
 
   const run = page.saver.place?.run;
   const last = run?.inputs.at(-1)?.command;
+  const isFull = crash.why === 'full';
   const blamesLast = crash.wasReplaying !== true;
   return (
     <div className={css.card} role="alert" data-stopped={crash.why}>
       <h2 className={css.title}>{say(clustersLabels[`stopped.${crash.why}.title`]())}</h2>
-      <p className={css.text}>{say(clustersLabels[`stopped.${crash.why}.text`]())}</p>
+      <p className={css.text}>
+        {isFull && `${crash.message} `}
+        {say(clustersLabels[`stopped.${crash.why}.text`]())}
+      </p>
       {blamesLast && last?.do === 'run' && (
         <pre className={css.crash}>$ {last.line.slice(0, 300)}</pre>
       )}
@@ -37,12 +41,14 @@ export function Problem() {
             className={css.choice}
             onClick={() => recover(page, 'before-last-input')}
           >
-            {say(clustersLabels['stopped.back']())}
+            {say(clustersLabels[isFull ? 'stopped.undo' : 'stopped.back']())}
           </Button>
         )}
-        <Button className={css.choice} onClick={() => recover(page, 'end')}>
-          {say(clustersLabels['stopped.replay']())}
-        </Button>
+        {!isFull && (
+          <Button className={css.choice} onClick={() => recover(page, 'end')}>
+            {say(clustersLabels['stopped.replay']())}
+          </Button>
+        )}
         <Button className={css.choice} onClick={() => startPreset(page, 'default')}>
           {say(clustersLabels['stopped.new']())}
         </Button>

@@ -21,10 +21,11 @@ export function startAutosave(page: Page): void {
     page.saver.inputAccepted(input, !input.command.do.startsWith('request')),
   );
   page.drafts.subscribe((all) => page.saver.draftsChanged(all));
-  page.run.subscribe(({ phase, playing }, before) => {
+  page.run.subscribe(({ phase, playing, crash }, before) => {
     if (phase === 'crashed' && before.phase !== phase) {
       page.saver.runCrashed();
-      page.errors.catch(offerCopy(page, 'stopped'));
+      // A copy would need just as many objects.
+      if (crash?.why !== 'full') page.errors.catch(offerCopy(page, 'stopped'));
     }
 
     if (!playing && before.playing) page.errors.catch(savePosition(page));

@@ -37,7 +37,12 @@ export const clustersLabels = defineTexts('clusters:', {
   'stopped.silent.text': 'It was shut down. Your work is safe.',
   'stopped.unfinished.title': 'This cluster stopped last time',
   'stopped.unfinished.text':
-    'The tab or the simulation crashed. Replaying it might cause another crash.',
+    'It grew too large, or the tab or the simulation crashed. A replay might stop again.',
+  'stopped.full.title': 'This cluster needs too many objects',
+  'stopped.full.limit':
+    'Terrarium simulates at most {{most, number}} objects in this cluster, including pods.',
+  'stopped.full.text': 'It stopped before the tab ran out of memory. Your work is safe.',
+  'stopped.undo': 'Undo the last action',
   'stopped.back': 'Go back to before the last action',
   'stopped.replay': 'Replay everything',
   'stopped.new': 'Start a new cluster',

@@ -33,7 +33,7 @@ export const deskLabels = defineTexts('desk:', {
     'Nothing was saved, because the limit is {{files}} files or {{megabytes}} MB. Choose only the folder with your manifests.',
   'bring.failed': "The browser couldn't read your files, so nothing was saved. Try a zip file.",
   'bring.why.private': 'may contain passwords',
-  'bring.why.large': 'too large',
+  'bring.why.large': 'over {{megabytes}} MB',
   'bring.why.binary': 'not text',
   'bring.why.encoding': 'save it as UTF-8',
   'bring.why.unreadable': 'cannot be read',

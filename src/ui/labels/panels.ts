@@ -54,7 +54,7 @@ export const panelsLabels = defineTexts('panels:', {
   'share.byHand': 'Selected. Press Ctrl+C to copy.',
   'share.instead': 'A new cluster was started instead.',
   'share.problem.not-a-link': "This link doesn't contain a run.",
-  'share.problem.too-long': 'This link is too long.',
+  'share.problem.too-long': 'This link is longer than the limit of {{most, number}} characters.',
   'share.problem.damaged': 'This link is damaged: part of it is missing or was changed.',
   'share.problem.newer-version': 'This link was created with a newer version of Terrarium.',
   'share.problem.not-a-run': "This link doesn't contain a valid run.",

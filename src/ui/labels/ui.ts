@@ -26,7 +26,7 @@ export const uiLabels = defineTexts('ui:', {
   'apiProxy.paused': 'While the cluster is paused, kubectl waits.',
 
   'refusal.no-run': 'No cluster has been started yet.',
-  'refusal.not-recordable': "This action is too large to record, so it wasn't run.",
+  'refusal.not-recordable': "This action can't be recorded, so it wasn't run ({{part}}).",
   'refusal.no-machine': 'There is no machine called {{machine, machine}}.',
   'refusal.no-power': '{{machine, machine}} is powered off.',
   'refusal.on-already': '{{machine, machine}} is already on.',

@@ -3,6 +3,7 @@
 import { useState } from 'react';
 import { metrics } from '#api/add-ons/metrics.ts';
 import { copyableNamespaces, copyCluster, copyLimits, type Copy } from '#attach/copy.ts';
+import { linkLimits } from '#session/run/opening.ts';
 import { encodeLink } from '#session/links/encode-link.ts';
 import { decodeLink } from '#session/links/link.ts';
 import { useSay } from '../../i18n/say.ts';
@@ -42,7 +43,8 @@ export function CopyDialog() {
     try {
       const made = await copyCluster(cluster.apiBase, cluster.cache, chosen, metrics);
       const link = encodeLink({ run: made.run, momentMs: made.momentMs });
-      if (decodeLink(link).value === undefined) setProblem(say(attachLabels['copy.tooLarge']()));
+      if (decodeLink(link).value === undefined)
+        setProblem(say(attachLabels['copy.tooLarge'](linkLimits)));
       else
         setCopy({
           ...made,

@@ -77,6 +77,7 @@ export const attachLabels = defineTexts('attach:', {
   'copy.prepare': 'Prepare the copy',
   'copy.ready': 'The copy is ready. Objects: {{objects, number}}. Workers: {{workers}}.',
   'copy.fewer': 'The real cluster has {{realWorkers, number}} workers, so some pods may not fit.',
-  'copy.tooLarge': 'The copy is too large. Choose fewer namespaces.',
+  'copy.tooLarge':
+    'The copy must fit in a link of {{characters, number}} characters, and in {{megabytes}} MB before compression. Choose fewer namespaces.',
   'copy.open': 'Open the copy',
 });

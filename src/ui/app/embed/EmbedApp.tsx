@@ -37,6 +37,8 @@ import {
   useView,
 } from '../../store/hooks/use-page.ts';
 import { uiLabels } from '../../labels/ui.ts';
+import { recover } from '../../clusters/open-cluster.ts';
+import { clustersLabels } from '../../labels/clusters.ts';
 import css from './embed.module.css';
 
 export function EmbedApp({
@@ -125,7 +127,7 @@ export function EmbedApp({
       phase={phase}
       hasCloseUp={hasCloseUp}
       map={failure === undefined && map}
-      cover={failure !== undefined && <p role="alert">{failure}</p>}
+      cover={failure !== undefined && <Failure text={failure} />}
     >
       {failure === undefined && <Poster run={firstRun} />}
       {phase === 'running' && hasCommand && !tools.includes('terminal') && <CommandOutput />}
@@ -134,6 +136,22 @@ export function EmbedApp({
       </div>
       {phase === 'running' && <EmbedTools names={tools} isShort={hasFailures} />}
     </SceneFrame>
+  );
+}
+
+function Failure({ text }: { readonly text: string }) {
+  const page = usePage();
+  const say = useSay();
+  const mayUndo = useRun(({ crash, inputs }) => crash?.why === 'full' && inputs > 0);
+  return (
+    <p role="alert">
+      {text}{' '}
+      {mayUndo && (
+        <Button onClick={() => recover(page, 'before-last-input')}>
+          {say(clustersLabels['stopped.undo']())}
+        </Button>
+      )}
+    </p>
   );
 }
 

@@ -7,6 +7,7 @@ import { sourceOf } from '../../panels/terminal/addresses.ts';
 import { useStoreState } from '../../store/base/store.ts';
 import { parseInWorker, type ParseOutcome } from './parse-in-worker.ts';
 import { decodeUrlPart, idPrefix, isMarkdown, type Tutorial } from './source.ts';
+import { limits } from './article-limits.ts';
 import { texts } from './texts.ts';
 import type { TutorialStore } from './tutorial-store.ts';
 
@@ -98,7 +99,7 @@ export const Article = memo(function Article(props: Props) {
   const [parsed, setParsed] = useState<ParseOutcome>();
   useEffect(() => parseInWorker(markdown, setParsed), [markdown]);
   if (parsed === undefined) return <p aria-busy>{say(texts.reading())}</p>;
-  if (parsed === 'too-complex') return <p role="alert">{say(texts.notRendered())}</p>;
+  if (parsed === 'too-complex') return <p role="alert">{say(texts.notRendered(limits))}</p>;
   if (parsed === 'no-worker') return <p role="alert">{say(texts.noParser())}</p>;
 
   const { tree, blocks } = parsed;

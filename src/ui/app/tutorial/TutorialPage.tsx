@@ -6,6 +6,7 @@ import { say } from '../../i18n/say.ts';
 import { useStoreState } from '../../store/base/store.ts';
 import { Article } from './Article.tsx';
 import { listChapters, repositoryOf, tutorialUrl } from './source.ts';
+import { limits } from './article-limits.ts';
 import { texts } from './texts.ts';
 import { addressedTutorial, type TutorialStore } from './tutorial-store.ts';
 import css from './tutorial.module.css';
@@ -66,7 +67,7 @@ export function TutorialPage({ store }: Props) {
         {tutorial === undefined ? (
           <Chooser store={store} />
         ) : (
-          <ErrorBoundary fallback={<p role="alert">{say(texts.notRendered())}</p>}>
+          <ErrorBoundary fallback={<p role="alert">{say(texts.notRendered(limits))}</p>}>
             <Article tutorial={tutorial} store={store} />
           </ErrorBoundary>
         )}

@@ -10,13 +10,12 @@ import {
   type MarkdownBlock,
 } from '#tutorial/markdown.ts';
 import { githubMarkdown } from './github-markdown.ts';
+import { limits } from './article-limits.ts';
 
 export interface ParsedArticle {
   readonly tree: Root;
   readonly blocks: readonly MarkdownBlock[];
 }
-
-const limits = { depth: 100, elements: 30_000, codeBlocks: 1000, searchMs: 2000 };
 
 function elementsIn(node: Nodes, depth = 0): Element[] {
   if (depth > limits.depth) throw new Error('nested too deeply');

@@ -17,7 +17,7 @@ export const texts = defineTexts('tutorial', {
   reading: 'Reading the Markdown…',
   noParser: "Part of this page couldn't be loaded. Check your connection, and reload.",
   notRendered:
-    "This Markdown couldn't be displayed. It's too large, too complex, or nested too deeply.",
+    "This Markdown couldn't be displayed. It's too complex to read in a few seconds, or has more than {{elements, number}} elements, {{codeBlocks, number}} code blocks or {{depth}} levels of nesting.",
   badUrl: 'Enter a public https:// URL.',
   failed:
     "Couldn't load {{url}}. It must be a Markdown file that other sites are allowed to read (CORS).",

@@ -155,9 +155,10 @@ const listed = (names: readonly string[]): string =>
 
 function describe(leftOut: readonly SkippedInput[]): string {
   // Nobody misses a repository's pictures, so they're named last.
+  const megabytes = limits.fileBytes / 2 ** 20;
   const named = leftOut
     .toSorted((a, b) => Number(a.why === 'binary') - Number(b.why === 'binary'))
-    .map(({ name, why }) => `${name} (${say(deskLabels[`bring.why.${why}`]())})`);
+    .map(({ name, why }) => `${name} (${say(deskLabels[`bring.why.${why}`]({ megabytes }))})`);
 
   return say(deskLabels['bring.leftOut']({ count: leftOut.length, names: listed(named) }));
 }

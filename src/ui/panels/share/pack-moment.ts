@@ -8,9 +8,13 @@ import { encodeLinkIfItFits } from '#session/links/encode-link.ts';
 import { decodeLink } from '#session/links/link.ts';
 import { problemText } from '../../clusters/read-run.ts';
 import { helloPath, nameOf } from '../../store/files/files-store.ts';
+import { linkLimits } from '#session/run/opening.ts';
 import type { Page } from '../../store/page.ts';
 
-export const tooLarge = defineText('share.tooLarge', 'This run is too large for a link.');
+export const tooLarge = defineText(
+  'share.tooLarge',
+  'This run is too large for a link. The limit is {{characters, number}} characters, and {{megabytes}} MB before compression.',
+);
 
 export interface Shared {
   /** What a link replays: `watched`, and then an input that saves the editor's unsaved text. */
@@ -82,6 +86,8 @@ export async function packMoment(page: Page): Promise<Shared> {
     packed: packed ?? '',
     momentMs,
     problem:
-      packed === undefined ? say(tooLarge()) : decodeLink(packed).problems.map(problemText)[0],
+      packed === undefined
+        ? say(tooLarge(linkLimits))
+        : decodeLink(packed).problems.map(problemText)[0],
   };
 }

@@ -11,6 +11,7 @@ import type { Projector } from '../../pictures/scripted/projector.ts';
 import type { Drawing, Look, Standalone } from '../../pictures/scripted/standalone.ts';
 import { Store } from '../../store/base/store.ts';
 import { usePage } from '../../store/hooks/use-page.ts';
+import { linkLimits } from '#session/run/opening.ts';
 import { tooLarge } from './pack-moment.ts';
 import type { Presentation } from './presentation.ts';
 
@@ -97,7 +98,7 @@ export async function filmImage(
     ? filmFigure(element, projector, progress(0, tracing))
     : filmStop(element, projector));
   const run = includesRun ? projector.linkTo(projector.frame) : undefined;
-  if (includesRun && run === undefined) throw new Error(say(tooLarge()));
+  if (includesRun && run === undefined) throw new Error(say(tooLarge(linkLimits)));
 
   return encodePicture(film, format, { run, onFrame: progress(tracing, 100) });
 }

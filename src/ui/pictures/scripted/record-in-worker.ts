@@ -35,7 +35,10 @@ export function recordInWorker(
     const stop = (why: string) =>
       reject(new ScriptError({ line: 0, sentence: mistakes.stopped({ why }) }));
     timer = setTimeout(
-      () => reject(new ScriptError({ line: 0, sentence: mistakes.tooSlow() })),
+      () =>
+        reject(
+          new ScriptError({ line: 0, sentence: mistakes.tooSlow({ minutes: maxRealMs / 60_000 }) }),
+        ),
       maxRealMs,
     );
 

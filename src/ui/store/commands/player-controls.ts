@@ -49,8 +49,9 @@ export function continueFromHere(page: Page): void {
 const undoneFork = defineText('time.undoneFork', "You're back in the history that you had left.");
 
 /** The inputs before a cluster is first shown aren't the user's, such as the shop's visitors. */
-export function canUndo({ run, inputs }: RunState): boolean {
-  if (run === undefined) return false;
+export function canUndo({ run, inputs, crash }: RunState): boolean {
+  // A stopped run has no worker. Its card offers the way back.
+  if (run === undefined || crash !== undefined) return false;
 
   const fromMs = openingMs(run.preset, run.nodes);
   const firstOwn = run.inputs.findIndex(({ atMs }) => atMs >= fromMs);

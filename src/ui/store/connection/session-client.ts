@@ -25,6 +25,7 @@ import type { EventId } from '../base/types.ts';
 import type { SessionPort } from './watched-port.ts';
 import type { ErrorReporter } from '../base/errors.ts';
 import type { Holder } from '#session/playback/clock.ts';
+import { clustersLabels } from '../../labels/clusters.ts';
 import { uiLabels } from '../../labels/ui.ts';
 
 /** A command that the run has recorded: its trace event, and its virtual time. */
@@ -136,7 +137,7 @@ export class SessionClient {
         this.notices.setSilent(message.isSilent);
         break;
       case 'crashed':
-        this.stop({ why: 'crashed', message: message.message });
+        this.stop(crashOf(message));
         break;
     }
   }
@@ -261,6 +262,12 @@ export class SessionClient {
     this.restartListeners.add(listener);
     return () => this.restartListeners.delete(listener);
   }
+}
+
+function crashOf({ message, objectLimit }: SessionEvent & { readonly kind: 'crashed' }): Crash {
+  return objectLimit === undefined
+    ? { why: 'crashed', message }
+    : { why: 'full', message: say(clustersLabels['stopped.full.limit']({ most: objectLimit })) };
 }
 
 function refusalText({ key, params }: Refusal): string {

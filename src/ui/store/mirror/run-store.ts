@@ -9,8 +9,8 @@ import { livePlayhead, trailingMs, type Playhead } from '#session/playback/playh
 type Phase = 'starting' | 'live' | 'crashed' | 'unsupported';
 
 export interface Crash {
-  /** `unfinished`: the last tab that ran this cluster crashed. */
-  readonly why: 'crashed' | 'silent' | 'unfinished';
+  /** `unfinished`: the last tab that ran this cluster crashed. `full`: it needs too many objects. */
+  readonly why: 'crashed' | 'silent' | 'unfinished' | 'full';
   readonly message: string;
   /** The crash happened during a replay, so the last command isn't necessarily the cause. */
   readonly wasReplaying?: boolean;

@@ -52,7 +52,7 @@ it.each<[string, object, string[]]>([
   ['old old', { updateStrategy: { type: 'OnDelete' } }, []],
 ])('two replicas, with the pods "%s" and %j: %j', (pods, spec, expected) => {
   const set = { metadata: { name: 'db' }, spec: { replicas: 2, ...spec } } as StatefulSet;
-  const steps = decideSteps(set, podsOf(pods), { current: 'old', update: 'new' }, 0);
+  const steps = [...decideSteps(set, podsOf(pods), { current: 'old', update: 'new' }, 0)];
   expect(steps.filter(({ kind }) => kind !== 'repair').map(describeStep)).toEqual(expected);
 });
 

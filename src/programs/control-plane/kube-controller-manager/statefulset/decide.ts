@@ -72,14 +72,15 @@ export type Step =
 
 /**
  * Decides the next steps. Ordered sets wait for each pod to be ready (or gone) before the next;
- * parallel sets handle all pods at once.
+ * parallel sets handle all pods at once. A list of two billion steps wouldn't fit in memory, so they
+ * come one at a time.
  */
-export function decideSteps(
+export function* decideSteps(
   set: StatefulSet,
   pods: readonly Pod[],
   revisions: Revisions,
   wallMs: number,
-): readonly Step[] {
+): Generator<Step, void> {
   const replicas = set.spec.replicas ?? 1;
   const start = set.spec.ordinals?.start ?? 0;
   const parallel = set.spec.podManagementPolicy === 'Parallel';
@@ -96,36 +97,35 @@ export function decideSteps(
   condemned.sort((left, right) => ordinalOf(set, right) - ordinalOf(set, left));
 
   const isHealthy = (pod: Pod) => !isTerminating(pod) && isAvailable(pod, minReadySeconds, wallMs);
-  const steps: Step[] = [];
   for (let ordinal = start; ordinal < start + replicas; ordinal++) {
     const pod = byOrdinal.get(ordinal);
     if (pod === undefined)
-      steps.push({ kind: 'create', ordinal, revision: revisionForNew(set, revisions, ordinal) });
+      yield { kind: 'create', ordinal, revision: revisionForNew(set, revisions, ordinal) };
     else if (isTerminal(pod)) {
-      if (!isTerminating(pod)) steps.push({ kind: 'delete', pod, why: 'ended' });
+      if (!isTerminating(pod)) yield { kind: 'delete', pod, why: 'ended' };
     } else {
       const mayPass = parallel || isHealthy(pod);
-      if (mayPass || pod.status?.phase === 'Pending') steps.push({ kind: 'repair', pod });
+      if (mayPass || pod.status?.phase === 'Pending') yield { kind: 'repair', pod };
       if (mayPass) continue;
-      steps.push(...waitFor(set, pod, byOrdinal, revisions));
+      yield* waitFor(set, pod, byOrdinal, revisions);
     }
 
-    if (!parallel) return steps;
+    if (!parallel) return;
   }
 
   // Only now may a surplus pod come to own its claims, which are then deleted with it.
-  for (const pod of condemned) steps.push({ kind: 'repair', pod });
+  for (const pod of condemned) yield { kind: 'repair', pod };
 
   // Scale down from the highest ordinal. An unhealthy pod waits if a lower one is unhealthy too.
   const lowestUnhealthy = condemned.findLast((pod) => !isHealthy(pod));
   for (const pod of condemned) {
     if (!isTerminating(pod) && (parallel || isHealthy(pod) || pod === lowestUnhealthy))
-      steps.push({ kind: 'delete', pod, why: 'surplus' });
-    if (!parallel) return steps;
+      yield { kind: 'delete', pod, why: 'surplus' };
+    if (!parallel) return;
   }
 
-  if (set.spec.updateStrategy?.type === 'OnDelete') return steps;
-  return [...steps, ...decideUpdate(set, byOrdinal, revisions, isHealthy)];
+  if (set.spec.updateStrategy?.type === 'OnDelete') return;
+  yield* decideUpdate(set, byOrdinal, revisions, isHealthy);
 }
 
 /** An ordered set does nothing while `pod` is unavailable. This names the pod that is held up. */
