@@ -74,7 +74,7 @@ const layers = {
   scene: [
     ...['record', 'model/*', 'model/facts', 'model/causes', 'model/apps', 'model/closeups'],
     ...['judge/goals', 'judge/settings', 'judge/diagnosis', 'judge/(effects|attribution)'],
-    ...['judge/*', 'judge/availability', 'tell/story', 'tell/outcomes'],
+    ...['judge/*', 'judge/availability', 'judge/verdicts', 'tell/story', 'tell/outcomes'],
     ...['draw/apps', 'draw/timeline', 'draw/map', 'draw/overview', '*'],
   ],
 };

@@ -103,8 +103,8 @@ export class ActivityPrinter {
     for (const entry of entries) {
       const outcome = this.outcomes.describe(entry, now);
       const rows = (outcome?.workloads ?? []).map(
-        ({ name, state, reason, setting }) =>
-          `[${name}: ${en(state)} ${en(reason)}${quoted(setting && [setting])}]`,
+        ({ name, state, reason, setting, advice }) =>
+          `[${name}: ${en(state)} ${en(reason)}${quoted([setting ?? [], advice ?? []].flat())}]`,
       );
       const result = [...rows, en(outcome?.sentence)].join(' ');
       const isNews = this.isNew(`outcome ${entry.root}`, result) && result !== '';

@@ -2,8 +2,9 @@
 import { standingOf } from './judge/standing.ts';
 import { closeUpsOf, findMechanism } from './tell/outcomes/mechanism.ts';
 import { commandOutcome, faultOutcome } from './tell/outcomes/outcome.ts';
-import { lostDataOutcomes, workloadOutcomes } from './tell/outcomes/workload-outcomes.ts';
-import { fragileDatabasesIn } from './tell/outcomes/lost-data.ts';
+import { judgeApps, judgeLostData } from './judge/verdicts/app-verdict.ts';
+import { fragileDataIn } from './judge/verdicts/data-fate.ts';
+import { describeVerdict } from './tell/outcomes/verdict-rows.ts';
 import { commandBadge, faultBadge, repairBadge } from './tell/outcomes/badge.ts';
 
 export default () => ({
@@ -14,8 +15,9 @@ export default () => ({
   faultBadge,
   repairBadge,
   faultOutcome,
-  workloadOutcomes,
   standingOf,
-  lostDataOutcomes,
-  fragileDatabasesIn,
+  judgeApps,
+  judgeLostData,
+  describeVerdict,
+  fragileDataIn,
 });

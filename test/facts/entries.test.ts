@@ -24,7 +24,7 @@ function open(run = { ...newRun('default'), equipped: true }) {
     bench.wait(seconds);
 
     const { health, problems, entries } = readScreen(live, activity);
-    const { costs = [], outcome = {}, result } = entries.at(-1) ?? {};
+    const { costs = [], chapters = [], outcome = {}, result } = entries.at(-1) ?? {};
     return {
       health: english(...health.line),
       rules: problems.map(({ rule }) => rule),
@@ -33,6 +33,11 @@ function open(run = { ...newRun('default'), equipped: true }) {
       costs: costs.map(({ service }) => service),
       places: summarizeStops(costs[0]?.stops ?? []).named.map(({ name }) => english(name)),
       sentence: english(outcome.sentence),
+      quoted: english(
+        ...[...problems, ...chapters].flatMap(({ settings = [] }) =>
+          settings.map((each) => each.sentence),
+        ),
+      ),
       rows: (outcome.workloads ?? []).map(
         ({ name, owner, state, reason, setting, advice }) =>
           `${name}: ${english(owner, state, reason, setting?.sentence, advice?.sentence)}`,
@@ -83,7 +88,10 @@ it('tells of the shop like any other app, also beside one of the user’s', () =
   after(10);
   expect(after(15, 'off w1-k8s')).toMatchObject({
     costs: [expect.anything()],
-    rows: expect.arrayContaining([expect.stringMatching(/^mine/), expect.stringMatching(/^cart/)]),
+    rows: expect.arrayContaining([
+      expect.stringMatching(/^mine/),
+      expect.stringMatching(/^web: .* cart’s only/),
+    ]),
   });
 });
 
@@ -103,7 +111,11 @@ it('says that a database came back empty, and never advises a second one', () =>
   const [node = ''] = nodesOf('db');
   const down = after(70, `off ${node}`);
   expect(down.health).toBe(`All api requests fail: ${node.slice(0, 2)} is powered off`);
-  expect(down.rows).toEqual([expect.stringMatching(/^db: Down, and evicted in [\d:]+$/)]);
+  expect(down.rows).toEqual([
+    expect.stringMatching(
+      /^api: Down \(1:10 so far\) api depends on db. db’s only serving pod .* will be lost with the pod.$/,
+    ),
+  ]);
   expect(down.rules).toContain('data-not-persisted');
 
   const back = after(320);
@@ -113,20 +125,20 @@ it('says that a database came back empty, and never advises a second one', () =>
   ]);
   expect(back.rows).toEqual([
     expect.stringMatching(
-      /^db: Was down for 5:\d\d, and started again with an empty .*waits for its node/,
+      /^api: Was down for 5:\d\d .* db wasn’t on a persistent volume, and is lost.*waits for its node/,
     ),
   ]);
 
   after(40, `on ${node}`);
   expect(after(20, 'kubectl delete pod -l app=db').rows).toEqual([
-    expect.stringMatching(/^db: Started again with an empty/),
+    expect.stringMatching(/^db: Started again without its data/),
   ]);
 
   const scaled = after(20, 'kubectl scale deploy db --replicas=2');
   expect([scaled.rules[0], scaled.rows]).toEqual(['data-split', []]);
 });
 
-it("blames neither a StatefulSet's kind nor a claim, and tells namesakes apart", () => {
+it("blames both a StatefulSet's kind and its claim, and tells namesakes apart", () => {
   const { bench, after } = open();
   const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
@@ -146,9 +158,52 @@ it("blames neither a StatefulSet's kind nor a claim, and tells namesakes apart",
   expect(after(5, 'cut w2-k8s').rows.join()).not.toContain('delete');
   after(20, 'heal');
   expect(after(5, 'off w2-k8s').rows).toEqual([
-    'default/db: Down until w2 returns Its volume is on w2, because our `local-path` storage is local to a node. Yours may not be.',
-    'other/db: Down until w2 returns A StatefulSet waits for the node, and doesn’t replace a pod there. w2 is off, so it’s safe to delete its Node, which releases the pod.',
+    'default/db: Down until w2 returns (0:05 so far) db’s only serving pod was on w2. Its volume keeps it there, and a StatefulSet would wait for the node on any storage. The data of db is intact, and waits on w2. Our `local-path` storage is local to a node. Yours may not be.',
+    'other/db: Down until w2 returns (0:05 so far) db’s only serving pod was on w2. A StatefulSet waits for the node, and doesn’t replace a pod there. w2 is off, so it’s safe to delete its Node, which releases the pod.',
   ]);
+});
+
+it('traces a lost DNS record and a failing probe back to the database’s node', () => {
+  const { bench, after } = open();
+  const site = {
+    image: 'example/site:1',
+    ports: [{ containerPort: 80 }],
+    env: [{ name: 'DB_HOST', value: 'db' }],
+  };
+  const blog = {
+    image: 'wordpress:6',
+    env: [
+      { name: 'WORDPRESS_DB_HOST', value: 'mysql' },
+      { name: 'WORDPRESS_DB_USER', value: 'root' },
+      { name: 'WORDPRESS_DB_PASSWORD', value: 'example' },
+    ],
+    readinessProbe: { httpGet: { port: 80 } },
+  };
+  const mysql = {
+    image: 'mysql:8',
+    env: [
+      { name: 'MYSQL_ROOT_PASSWORD', value: 'example' },
+      { name: 'MYSQL_DATABASE', value: 'wordpress' },
+    ],
+  };
+  const [lost, kept] = ['w2-k8s', 'w1-k8s'].map((nodeName) => ({ pod: { nodeName } }));
+  bench.apply(workload('db', { image: 'redis:7' }, lost));
+  bench.apply(workload('mysql', mysql, lost));
+  bench.apply(workload('site', site, kept));
+  bench.apply(workload('blog', blog, kept));
+  bench.run('kubectl expose deploy db --port=6379 --cluster-ip=None');
+  bench.run('kubectl expose deploy mysql --port=3306; kubectl expose deploy site blog --port=80');
+  after(70);
+  after(5, 'traffic site.default:80 2');
+
+  const down = after(110, 'off w2-k8s');
+  expect(down.rows).toEqual([
+    expect.stringMatching(/^site: Down until w2 returns .* site depends on db/),
+    expect.stringMatching(/^blog: Down until w2 returns .* blog stopped being Ready without mysql/),
+  ]);
+  expect(down.costs).toEqual(['site']);
+  expect(down.places).toContain('Service db (no endpoints)');
+  expect(down.quoted).not.toMatch(/timeoutSeconds|tolerationSeconds/);
 });
 
 it('names our ingress controller, which takes two lost nodes to stop', () => {

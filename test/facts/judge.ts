@@ -23,9 +23,12 @@ const requestsPerSecond = 5;
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
 
-/** The oracle knows only the user's and the demo's workloads, and no add-ons. */
+/** Each is named after the workload that caused it. The oracle knows no add-ons. */
 const rowsOf = (entries: Screen['entries']) =>
-  entries.flatMap(({ outcome }) => outcome.workloads ?? []).filter(({ owner }) => !owner);
+  entries
+    .flatMap(({ outcome }) => outcome.workloads ?? [])
+    .filter(({ owner }) => !owner)
+    .map((row) => ({ ...row, name: row.ref.split('/')[2] ?? '' }));
 
 /** 1: every count, filled pod and claim agrees with the oracle. */
 function* findFalseClaims(
@@ -45,9 +48,19 @@ function* findFalseClaims(
         yield `${picture} draws ${pod.metadata.name} wrongly`;
     }
 
-  for (const { name, kind, state } of rowsOf(entries))
-    if (['recovered', 'emptied'].includes(kind) !== oracle.podsOf(name).some(oracle.isServing))
+  const hasUnserved = oracle.workloads.some(
+    ({ metadata }) => !oracle.podsOf(metadata.name).some(oracle.isServing),
+  );
+
+  for (const { name, kind, state } of rowsOf(entries)) {
+    const isServing = oracle.podsOf(name).some(oracle.isServing);
+    // A caller of that workload may still be starting.
+    if (
+      !(kind === 'starting' && isServing && hasUnserved) &&
+      ['recovered', 'emptied', 'short'].includes(kind) !== isServing
+    )
       yield `the row of ${name}: ${say('en', state)}`;
+  }
 
   for (const { failed, stops = [] } of entries.flatMap(({ costs = [] }) => costs))
     if (sum(stops.map(({ count }) => count)) !== failed) yield "a cost's places don't add up";

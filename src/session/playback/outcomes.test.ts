@@ -74,7 +74,7 @@ it('stops the clocks when a worker is back in time, and names its worst loss fir
     .records('machine')
     .flatMap((each) => (each.name === 'w1-k8s' ? forecastLoss(now.everyRecord(), each) : []));
   expect(worst && say('en', worst)).toBe('Without it, Service cart has no serving pods.');
-  expect(after(70, 'off w1-k8s').text).toMatch(/^cart: Down, and evicted in/);
+  expect(after(70, 'off w1-k8s').text).toMatch(/^web: Down \(1:10 so far\)/);
 
   const back = after(25, 'on w1-k8s');
   expect(back.text).toContain('keeps its pods');
@@ -236,6 +236,8 @@ it("says that a recovered workload's client still waits on its old connection", 
   );
 
   const replaced = after(380, 'off w1-k8s');
-  expect(replaced.text).toContain('store: Was down for');
-  expect(replaced.reasons).toEqual(['feeder is still waiting on its connection to the old pod.']);
+  expect(replaced.text).toContain('feeder: Was down for');
+  expect(replaced.reasons).toEqual([
+    expect.stringContaining('feeder is still waiting on its connection to the old pod.'),
+  ]);
 });

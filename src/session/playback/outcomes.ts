@@ -109,12 +109,13 @@ export class Outcomes {
     if (story === undefined || recording === undefined || atMs < scene.store.oldestMs)
       return undefined;
 
-    const { commandOutcome, faultOutcome, workloadOutcomes } = outcomeCode();
+    const { commandOutcome, faultOutcome, describeVerdict } = outcomeCode();
     const { faults } = this.subjectOf(root, now);
     if (faults.length === 0) {
-      const { standingOf, lostDataOutcomes } = outcomeCode();
+      const { standingOf, judgeLostData } = outcomeCode();
       const span = { fromMs: atMs - justBeforeMs, toMs: story.end?.atMs ?? Infinity };
-      const workloads = lostDataOutcomes(standingOf(recording, now).workloads, span, now);
+      const verdicts = judgeLostData(standingOf(recording, now).workloads, span, now);
+      const workloads = verdicts.map((each) => describeVerdict(now.application(), each));
       return { workloads, sentence: commandOutcome(story, recording, now) };
     }
 
@@ -122,14 +123,18 @@ export class Outcomes {
     const beforeMs = mechanism.sinceMs - justBeforeMs;
     if (this.before?.atMs !== beforeMs) this.before = now.at(beforeMs);
 
-    const sources = { faults, mechanism, before: this.before, now };
-    const workloads = workloadOutcomes(sources, scene);
-    return { workloads, sentence: faultOutcome(sources) };
+    const { before } = this;
+    const period = { fromMs: mechanism.sinceMs, toMs: Math.max(...faults.map(({ toMs }) => toMs)) };
+    const workloads = outcomeCode()
+      .judgeApps({ nodes: mechanism.workers, period, before, now }, scene)
+      .map((each) => describeVerdict(before.application(), each));
+
+    return { workloads, sentence: faultOutcome({ faults, mechanism, before, now }) };
   }
 
   /** Describing every entry is slow, so this looks again only when such a database has changed. */
   private lostDataOf(entries: readonly Entry[], now: Snapshot): Outcome['lostData'] {
-    const databases = outcomeCode().fragileDatabasesIn(now.application());
+    const databases = outcomeCode().fragileDataIn(now.application());
     const isKnown = ({ root }: Entry) => (this.losses.get(root)?.atMs ?? Infinity) <= now.atMs;
 
     for (const entry of databases === this.databases ? [] : entries.slice(-maxRechecked)) {
@@ -141,7 +146,7 @@ export class Outcomes {
         continue;
 
       const rows = this.hasChanged(entry, now) ? this.describe(entry, now)?.workloads : undefined;
-      const names = rows?.flatMap(({ kind, name }) => (kind === 'emptied' ? name : [])) ?? [];
+      const names = rows?.flatMap(({ emptied }) => emptied) ?? [];
       if (names.length > 0)
         this.losses.set(entry.root, { names: shortList(names), atMs: now.atMs });
     }

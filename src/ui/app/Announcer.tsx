@@ -12,8 +12,12 @@ const sources = [
   { source: '[data-spoken="chapter"]', isAnswer: true, recurs: true },
   { source: '[data-entry] [data-outcome] > p', isAnswer: false },
   { source: '[data-health]:not([data-health="looking"])', isAnswer: false },
-  // A countdown would be spoken every second.
-  { source: '[data-workload-outcome]:not([data-is-counting])', isAnswer: false },
+  // A clock would be spoken every second.
+  {
+    source:
+      '[data-workload-outcome]:not([data-is-counting]), [data-workload-outcome][data-is-counting] p',
+    isAnswer: false,
+  },
   { source: '[data-caption] [data-spoken="true"]', isAnswer: false, recurs: true },
 ];
 

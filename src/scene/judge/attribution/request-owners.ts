@@ -17,6 +17,7 @@ import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
 import { matchesLabelSelector } from '#api/meta/labels.ts';
+import { headlessLabel } from '#api/meta/well-known.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { KernelEvent, Place } from '#kernel/world.ts';
 import { fromController, noHealthyNode } from '#programs/outside/traffic/events.ts';
@@ -66,6 +67,9 @@ interface Backend {
 /** What inputs have done to a Service's ready endpoints. */
 interface Endpoints {
   isEmpty: boolean;
+  isHeadless?: boolean;
+  /** Whether it lists a pod that isn't ready. */
+  lacksPod?: boolean;
   reducedBy?: TimedInput | undefined;
   raisedBy?: TimedInput | undefined;
   /** The workload whose pod was the last to leave. */
@@ -102,6 +106,8 @@ const overloadMs = 30_000;
 const recentMs = 15_000;
 /** After this long without a success, a Service's outage counts as total. */
 const totalOutageMs = 4000;
+/** CoreDNS keeps answering that a name doesn't exist for up to this long. */
+const dnsCacheMs = 30_000;
 const maxPolicyWrites = 200;
 const proxyWorkload = refOf('DaemonSet', 'kube-system', 'kube-proxy');
 
@@ -180,6 +186,30 @@ export class RequestOwners implements PlaceSources {
 
   hasNoEndpoints(service: Ref): boolean {
     return this.services.get(service)?.isEmpty === true;
+  }
+
+  unlistedServiceBehind({ address, failure, evidence }: FailedCall): Ref | undefined {
+    const [callee, lookup] = [
+      this.byAddress.get(address.host),
+      this.failedLookups.get(address.host),
+    ];
+    const isRecent = lookup !== undefined && evidence.atMs - lookup.atMs <= longestRequestMs;
+    return callee && isRecent && failure.kind === 'http'
+      ? this.unlistedServiceOf(callee, lookup.name, evidence.atMs)
+      : undefined;
+  }
+
+  /** A headless Service's name has a record only while it has a ready pod, and so has each pod's name. */
+  private unlistedServiceOf({ pod }: Backend, host: string, atMs: number): Ref | undefined {
+    const labels = host.split('.');
+    const named = (at: number) =>
+      refOf('Service', labels[at + 1] ?? pod.metadata.namespace ?? '', labels[at] ?? '');
+
+    return [named(0), named(1)].find((service, at) => {
+      const { isEmpty, isHeadless, lacksPod, raisedBy } = this.services.get(service) ?? {};
+      const isCached = raisedBy !== undefined && atMs - raisedBy.atMs <= dnsCacheMs;
+      return isHeadless && raisedBy && (isEmpty || isCached || (at === 1 && lacksPod));
+    });
   }
 
   isNode(machine: string): boolean {
@@ -463,7 +493,7 @@ export class RequestOwners implements PlaceSources {
 
     const lookup = this.failedLookups.get(ip);
     if (lookup !== undefined && lookup.atMs >= sentMs)
-      return this.ownerOfName(backend, lookup.name);
+      return this.ownerOfName(backend, lookup.name, sentMs);
 
     if (isSystemNamespace(namespace)) return this.ownerAtController(request);
 
@@ -495,7 +525,11 @@ export class RequestOwners implements PlaceSources {
   }
 
   /** A name that a pod asked for didn't resolve. */
-  private ownerOfName(caller: Backend, host: string): TimedInput | undefined {
+  private ownerOfName(caller: Backend, host: string, atMs: number): TimedInput | undefined {
+    const unlisted = this.unlistedServiceOf(caller, host, atMs);
+    if (unlisted !== undefined && !this.deletions.has(unlisted))
+      return this.services.get(unlisted)?.reducedBy;
+
     const [name = '', namespace = caller.pod.metadata.namespace ?? ''] = host.split('.');
     const service = refOf('Service', namespace, name);
     const hasExisted = this.serviceAddresses.has(service);
@@ -662,7 +696,7 @@ export class RequestOwners implements PlaceSources {
     const entrance = refOf('Service', namespace, name);
     const sentMs = call?.evidence.atMs ?? atMs;
     const request = remember(this.failedCalls, key, { entrance, sentMs, error: reason, call });
-    const owner = call === undefined ? this.ownerOfName(caller, host) : this.causeOf(request);
+    const owner = call === undefined ? this.ownerOfName(caller, host, atMs) : this.causeOf(request);
     if (owner !== undefined) this.changes.noteFailedCall(caller.pod, host, owner, atMs);
   }
 
@@ -777,6 +811,8 @@ export class RequestOwners implements PlaceSources {
       this.services.get(service) ?? remember(this.services, service, { isEmpty: true });
     const listed = after?.endpoints ?? [];
     endpoints.isEmpty = listed.every(({ conditions }) => conditions?.ready === false);
+    endpoints.lacksPod = listed.some(({ conditions }) => conditions?.ready === false);
+    endpoints.isHeadless = headlessLabel in (after?.metadata.labels ?? {});
     if (added.length > 0) endpoints.raisedBy = timedInput;
 
     const hasNeverServed = endpoints.raisedBy === undefined;

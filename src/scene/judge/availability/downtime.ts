@@ -22,13 +22,13 @@ function isServedByFacts(workload: Ref, moment: Snapshot): boolean {
   );
 }
 
-/** The first outage that began within `period`, up to `now`. */
-export function findDowntime(
+/** The outages that began within `period`, up to `now`, oldest first. */
+export function* findDowntimes(
   { timeline, faults }: DowntimeSources,
   workload: Ref,
   period: Interval,
   now: Snapshot,
-): Interval | undefined {
+): Iterable<Interval> {
   const pods = [...(timeline.workloads.get(workload)?.pods ?? [])];
   const nodes = nodesAmong(now.infrastructure.machines);
   const isServedAt = (atMs: number, verdicts = ['ready']) => {
@@ -46,11 +46,17 @@ export function findDowntime(
   const changes = [...edgesOf(faults.all), ...timesOf(...pods.map(({ states }) => states))]
     .filter((atMs) => atMs >= period.fromMs && atMs <= now.atMs)
     .sort((a, b) => a - b);
-  // A Service without a ready pod falls back on those that are terminating.
-  const fromMs = changes.find(
-    (atMs) => atMs < period.toMs && !isServedAt(atMs, ['ready', 'terminating']),
-  );
-  if (fromMs === undefined) return undefined;
 
-  return { fromMs, toMs: changes.find((atMs) => atMs > fromMs && isServedAt(atMs)) ?? now.atMs };
+  let fromMs: number | undefined;
+  for (const atMs of changes) {
+    if (fromMs === undefined) {
+      // A Service without a ready pod falls back on those that are terminating.
+      if (atMs < period.toMs && !isServedAt(atMs, ['ready', 'terminating'])) fromMs = atMs;
+    } else if (atMs > fromMs && isServedAt(atMs)) {
+      yield { fromMs, toMs: atMs };
+      fromMs = undefined;
+    }
+  }
+
+  if (fromMs !== undefined) yield { fromMs, toMs: now.atMs };
 }

@@ -11,6 +11,7 @@ import { sumOf } from '../../record/request-counts.ts';
 import { keyOfPlace, nodeOfPlace, objectOfPlace, unknownPlace } from '../../record/stop-places.ts';
 import { hasEnded, isAlive, type Application, type Workload } from '../../model/application.ts';
 import { parseRef, type Entry, type Ref } from '../../model/catalog.ts';
+import { findDeadDependencies } from '../../model/causes/dependencies.ts';
 import { stopsMachine, type Outage } from '../../model/infrastructure.ts';
 import type { LostRequests, Stop } from '../../model/observations.ts';
 import { describeFailingRequests, pathOf, requestsFail } from './cluster-rules/requests-fail.ts';
@@ -95,6 +96,10 @@ function explain(app: Application, problems: readonly Problem[], stop: Stop): Pr
   // A stuck rollout's problem is about its new pods, and says nothing about an old one that was called.
   const isAboutOthers = suspects.length === 0 && unwell.some(isAlive);
 
+  const waiting = workloads.flatMap((each) =>
+    findDeadDependencies(app, each).length > 0 ? each.ref : [],
+  );
+
   const service = place.kind === 'service' ? place.ref : `Service/${stop.service}`;
   const ofApps = problems.filter((each) => !isClusterProblem(each) && each.level !== 'note');
   const broken = ofApps.filter(({ level }) => level === 'broken');
@@ -115,7 +120,9 @@ function explain(app: Application, problems: readonly Problem[], stop: Stop): Pr
     broken.find((each) => suspects.length > 0 && names(each, refs)) ??
     calls.find((each) => names(each, [...refs, service, stop.caller])) ??
     broken.find((each) => names(each, isAboutOthers ? [service] : [...refs, service])) ??
-    problems.find((each) => suspects.some((pod) => mayHoldUp(each, pod, refs)))
+    problems.find((each) => suspects.some((pod) => mayHoldUp(each, pod, refs))) ??
+    // A workload whose probes need a callee on a lost node is listed under that node's problem.
+    problems.find((each) => isClusterProblem(each) && suspects.length > 0 && names(each, waiting))
   );
 }
 

@@ -3,6 +3,7 @@ import type { Pod, Service } from '#api/generated/core-v1.ts';
 import { memoizeByIdentity } from '#lib/memoize.ts';
 import { isAlive, isOwn, isRouter, type Application } from '../../model/application.ts';
 import { parseRef, type Entry, type Ref } from '../../model/catalog.ts';
+import { calleesOf } from '../../model/causes/dependencies.ts';
 import { referencesOf, type Field } from '../../model/relations.ts';
 import { arePortsAssumed } from '../../model/ports.ts';
 import type { Finding } from './problem.ts';
@@ -57,15 +58,12 @@ export function isRequested(app: Application, service: Entry<Service>): boolean 
 export function dependenciesOf(app: Application, start: Entry<Service>): ReadonlySet<Ref> {
   const refs = new Set<Ref>();
   // Iterating over a Set also visits items added during the loop.
-  const services = new Set<Entry<Service> | undefined>([start]);
+  const services = new Set([start]);
   for (const service of services) {
-    if (service === undefined) continue;
     refs.add(service.ref);
     for (const workload of app.selectedBy(service)) {
       refs.add(workload.ref);
-      for (const call of app.callsOf(workload)) services.add(call.service);
-      for (const { source, remote } of app.observed.calls)
-        if (app.workloadOf(app.podAt(source)) === workload) services.add(app.serviceAt(remote));
+      for (const callee of calleesOf(app, workload)) services.add(callee);
       if (!isRouter(workload)) continue;
       for (const { ref } of app.catalog.list('Ingress')) refs.add(ref);
       for (const backend of backendsOf(app)) {

@@ -3,8 +3,9 @@
 import { defineTexts } from '#text/text.ts';
 import { requiredNodes } from '#api/core/node-selector.ts';
 import { isReady } from '#api/core/pod-state.ts';
+import { valueAt } from '#lib/value-at.ts';
 import { findDatabaseStorage } from '../../model/apps/database-storage.ts';
-import { shortMachine } from '../../record/names.ts';
+import { findStoredData } from '../../model/apps/stored-data.ts';
 import type { Setting } from './setting.ts';
 import {
   isAlive,
@@ -16,8 +17,8 @@ import {
 import { servesHttp } from '../../model/serves-http.ts';
 
 const texts = defineTexts('advice', {
-  replicas: '{{name}} has only one pod. With `replicas: 2`, another one can keep serving.',
-  spread: 'All of {{name}}’s pods were on {{node}}. `topologySpreadConstraints` can spread them.',
+  replicas: 'With `replicas: 2`, another {{name}} pod can keep serving.',
+  spread: '`topologySpreadConstraints` can spread {{name}}’s pods over the nodes.',
 });
 
 /** The field to change or to add. It is plain data. */
@@ -25,23 +26,42 @@ export interface Advice extends Setting {
   readonly kind: 'replicas' | 'spread' | 'volume';
 }
 
-/** Stores that speak HTTP. A second copy would have data of its own, like a database's. */
-const otherStores =
-  /elasticsearch|opensearch|solr|meilisearch|minio|influx|clickhouse|neo4j|qdrant|etcd|consul|vault|prometheus|grafana|registry:/;
+/** Signs of a program that keeps files of its own, which a second pod wouldn't share. */
+const dataPath = /\b(data|db|database|storage|uploads?|media|wp-content)\b/i;
+const embeddedDatabase = /sqlite|jdbc:h2|\.db$/i;
+
+function keepsData(app: Application, workload: Workload): boolean {
+  const { volumes = [], containers } = workload.spec;
+  const isScratch = (name: string) => volumes.some((each) => each.name === name && each.emptyDir);
+
+  return (
+    findDatabaseStorage(app, workload) !== undefined ||
+    workload.pods.some((pod) => findStoredData(app, workload, pod)) ||
+    volumes.some((each) => each.hostPath) ||
+    containers
+      .flatMap(({ volumeMounts = [] }) => volumeMounts)
+      .some(({ name, mountPath }) => isScratch(name) && dataPath.test(mountPath)) ||
+    [...app.settingsOf(workload)].some(({ settings }) =>
+      settings.some(({ value }) => embeddedDatabase.test(value)),
+    )
+  );
+}
 
 /** Whether it's a web server whose pods can stand in for each other. */
 function isReplicable(app: Application, workload: Workload): boolean {
-  const { volumes = [], containers } = workload.spec;
-  const keepsData =
-    findDatabaseStorage(app, workload) !== undefined ||
-    volumes.some((each) => each.persistentVolumeClaim ?? each.hostPath) ||
-    containers.some(({ image = '' }) => otherStores.test(image));
+  // With `Recreate`, its author has said that two pods mustn't run at once.
+  const mayOverlap = valueAt(workload.object, ['spec', 'strategy', 'type']) !== 'Recreate';
   const ports = app.catalog
     .list('Service', workload.namespace)
     .filter((service) => app.selectedBy(service).includes(workload))
     .flatMap(({ object }) => object.spec.ports ?? []);
 
-  return workload.kind === 'Deployment' && !keepsData && ports.some(servesHttp);
+  return (
+    workload.kind === 'Deployment' &&
+    mayOverlap &&
+    ports.some(servesHttp) &&
+    !keepsData(app, workload)
+  );
 }
 
 /** Whether a node without any of the workload's pods could run one. */
@@ -76,14 +96,8 @@ export function adviseOnPods(app: Application, workload: Workload): Advice | und
   }
 
   const nodes = new Set(workload.pods.filter(isAlive).map((pod) => pod.object.spec.nodeName));
-  const [node] = nodes;
-  if (node === undefined || nodes.size > 1 || spec.topologySpreadConstraints) return undefined;
+  if (nodes.size !== 1 || nodes.has(undefined) || spec.topologySpreadConstraints) return undefined;
 
   const field = [...template, 'spec', 'topologySpreadConstraints'];
-  return {
-    kind: 'spread',
-    object,
-    field,
-    sentence: texts.spread({ name, node: shortMachine(node) }),
-  };
+  return { kind: 'spread', object, field, sentence: texts.spread({ name }) };
 }

@@ -3,6 +3,8 @@ import { defineTexts } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { parseImageName } from '#wire/images/image-name.ts';
 import { containersOf, type Application } from '../../model/application.ts';
+import type { Ref } from '../../model/catalog.ts';
+import { findDeadDependencies } from '../../model/causes/dependencies.ts';
 import type { ProbeKind } from '../../model/observations.ts';
 import { quote, type Setting, type Source } from './setting.ts';
 
@@ -62,15 +64,23 @@ export function ofFailedPull(
   return settings;
 }
 
+export const isTimeout = (output: string): boolean =>
+  /deadline exceeded|command timed out|i\/o timeout/.test(output);
+
+/** No setting of a probe helps a workload whose callee is down. */
+export const awaitsCallee = (app: Application, ref: Ref | undefined): boolean =>
+  app.workloads.some((each) => each.ref === ref && findDeadDependencies(app, each).length > 0);
+
 /** `output` is what the failed probe returned. */
 export function ofFailedProbe(
+  app: Application,
   source: Source<Pod>,
   name: string,
   kind: ProbeKind,
   output: string,
 ): Setting[] {
   const found = findContainer(source.object, name);
-  return found !== undefined && /deadline exceeded|command timed out|i\/o timeout/.test(output)
+  return found !== undefined && isTimeout(output) && !awaitsCallee(app, source.ref)
     ? [quote(source, [...found.field, `${kind}Probe`, 'timeoutSeconds'], texts.timeout)]
     : [];
 }

@@ -5,10 +5,10 @@ import { toleratesTaint } from '#api/core/tolerations.ts';
 import type { Pod, Taint } from '#api/generated/core-v1.ts';
 import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
 import { budgetsOf } from '../../model/apps/cards.ts';
+import { leavesDataBehind } from '../../model/apps/stored-data.ts';
 import { isOwn, type Application, type Workload } from '../../model/application.ts';
 import { parseRef, type Entry, type Ref } from '../../model/catalog.ts';
 import { quote, sourceOfPod, type Setting, type Source } from './setting.ts';
-import { adviseOnPods } from './advice.ts';
 import { ofPinnedPod } from './lost-node.ts';
 
 const texts = defineTexts('setting.eviction', {
@@ -43,7 +43,10 @@ function dependsOnNode(workload: Workload, node: string | undefined): boolean {
   return isOwn(workload) && workload.kind === 'Deployment' && !hasOther;
 }
 
-/** For a pod that is waiting on a tainted node. The default is named only if it prolongs an outage. */
+/**
+ * For a pod that is waiting on a tainted node. The default is named only if a shorter wait would help:
+ * not for a pod that can't move, nor for one whose replacement would lack its data.
+ */
 export function ofWaitOnNode(
   app: Application,
   pod: Entry<Pod>,
@@ -52,17 +55,12 @@ export function ofWaitOnNode(
   const workload = app.workloadOf(pod);
   if (workload === undefined) return [];
 
-  const isAlone = dependsOnNode(workload, pod.object.spec.nodeName);
-  const ofWait = ofToleration(sourceOfPod(pod.object, workload.ref), taints, isAlone);
-  if (!isAlone || ofWait.length === 0) return ofWait;
+  const namesDefault =
+    dependsOnNode(workload, pod.object.spec.nodeName) &&
+    ofPinnedPod(app, workload, pod) === undefined &&
+    !leavesDataBehind(app, workload, pod);
 
-  // A shorter wait only shortens the outage, and doesn't help a pod that can't move, so it comes last.
-  const pin = ofPinnedPod(app, workload, pod);
-  if (pin !== undefined && 'reason' in pin) return ofWait;
-
-  const isOwnCause = pin !== undefined && !pin.setting.field.includes('tolerations');
-  const first = isOwnCause ? pin.setting : adviseOnPods(app, workload);
-  return first ? [first, ...ofWait] : ofWait;
+  return ofToleration(sourceOfPod(pod.object, workload.ref), taints, namesDefault);
 }
 
 /** For a workload whose pods on `node` the Eviction API has let go. */

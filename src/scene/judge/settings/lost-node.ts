@@ -6,6 +6,7 @@ import { computeStayMs } from '#api/core/tolerations.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import { volumeOfClaim } from '../../model/apps/disks.ts';
+import { leavesDataBehind } from '../../model/apps/stored-data.ts';
 import { shortMachine } from '../../record/names.ts';
 import { isAlive, type Application, type Workload } from '../../model/application.ts';
 import { factsOf } from '../../model/facts/facts.ts';
@@ -14,10 +15,9 @@ import { ofUnschedulable } from './scheduling.ts';
 import { quote, sourceOfPod, type Setting } from './setting.ts';
 
 const texts = defineTexts('setting.lost-node', {
-  volume: 'Its volume is on {{node}}.',
-  ourVolume:
-    'Its volume is on {{node}}, because our `{{storageClass}}` storage is local to a node. Yours may not be.',
+  volume: 'Its volume keeps it there.',
   kind: 'A {{kind, kind}} waits for the node, and doesn’t replace a pod there.',
+  both: 'Its volume keeps it there, and a StatefulSet would wait for the node on any storage.',
   deleteNode: '{{node}} is off, so it’s safe to delete its Node, which releases the pod.',
   selected: '`{{setting}}` allows no other node.',
   tolerates: 'The pod’s `tolerations` keep it on a lost node.',
@@ -27,9 +27,8 @@ const texts = defineTexts('setting.lost-node', {
 const unreachable = { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' } as const;
 
 /** It's a setting only if the user can change something there that helps. */
-type Pin = { readonly reason: Sentence } | { readonly setting: Setting };
+export type Pin = { readonly reason: Sentence } | { readonly setting: Setting };
 
-type Named = Pick<Entry, 'namespace' | 'name'>;
 type AllowsNoOther = (matches: NodeMatcher | undefined) => boolean;
 
 /** The nodes on which a claim's volume is available. Undefined if that is any node. */
@@ -55,17 +54,6 @@ function ofRejectedReplacement({ ref, template, pods }: Workload): Setting | und
   return { object: ref, field: setting?.field ?? [...template, 'spec'], sentence: texts.noRoom() };
 }
 
-/** Terrarium has only local-path behind its classes, whatever they are called. */
-function describeVolume({ catalog }: Application, claim: Named, node: string): Sentence {
-  const volume = volumeOfClaim(catalog, claim.namespace, claim.name);
-  const storageClass = volume?.object.spec.storageClassName ?? '';
-  const { provisioner } = catalog.get('StorageClass', '', storageClass)?.object ?? {};
-
-  return provisioner === 'rancher.io/local-path'
-    ? texts.ourVolume({ node, storageClass })
-    : texts.volume({ node });
-}
-
 /** The field of a pod's template that allows no other node. */
 function ofPlacement(workload: Workload, pod: Pod, allowsNoOther: AllowsNoOther) {
   const source = sourceOfPod(pod, workload.ref);
@@ -85,8 +73,9 @@ function ofPlacement(workload: Workload, pod: Pod, allowsNoOther: AllowsNoOther)
 export function ofPinnedPod(
   app: Application,
   workload: Workload,
-  { object: pod }: Entry<Pod>,
+  entry: Entry<Pod>,
 ): Pin | undefined {
+  const { object: pod } = entry;
   const { nodeName = '', volumes = [], tolerations = [] } = pod.spec;
   const { kind, namespace, ref } = workload;
   const node = shortMachine(nodeName);
@@ -97,10 +86,11 @@ export function ofPinnedPod(
   const allowsNoOther: AllowsNoOther = (matches) =>
     matches !== undefined &&
     !others.some(({ name, object }) => matches(name, object.metadata.labels ?? {}));
-  const claim = volumes
-    .flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [])
-    .find((name) => allowsNoOther(nodesOfClaim(app, namespace, name)));
-  if (claim !== undefined) return { reason: describeVolume(app, { namespace, name: claim }, node) };
+  const hasLocalVolume = volumes.some(
+    ({ persistentVolumeClaim: claim }) =>
+      claim && allowsNoOther(nodesOfClaim(app, namespace, claim.claimName)),
+  );
+  if (hasLocalVolume) return { reason: kind === 'StatefulSet' ? texts.both() : texts.volume() };
 
   const placement = ofPlacement(workload, pod, allowsNoOther);
   if (kind === 'StatefulSet' || kind === 'DaemonSet') {
@@ -108,7 +98,9 @@ export function ofPinnedPod(
     const isOff = factsOf(app)
       .node(nodeName)
       .outages.some((each) => each.kind === 'power');
-    const canMove = kind === 'StatefulSet' && !placement && !volumes.some((each) => each.hostPath);
+    const needsNode =
+      volumes.some((each) => each.hostPath) || leavesDataBehind(app, workload, entry);
+    const canMove = kind === 'StatefulSet' && !placement && !needsNode;
     const release = isOff && canMove ? [texts.deleteNode({ node })] : [];
     return { reason: joinSentences([texts.kind({ kind }), ...release]) };
   }

@@ -389,7 +389,25 @@ const lostNode: Group = {
       ...both('tolerationSeconds: 10'),
     },
     forever: { pod: toleration({}), problems: ['tolerationSeconds'] },
-    alone: { pod: on('w1'), ...both('tolerationSeconds: 300') },
+    alone: {
+      pod: {
+        affinity: {
+          nodeAffinity: {
+            preferredDuringSchedulingIgnoredDuringExecution: [
+              {
+                weight: 100,
+                preference: {
+                  matchFields: [{ key: 'metadata.name', operator: 'In', values: ['w1-k8s'] }],
+                },
+              },
+            ],
+          },
+        },
+      },
+      ...both('tolerationSeconds: 300'),
+    },
+    // A shorter wait doesn't help a pod that can't move.
+    pinned: { pod: on('w1'), problems: [] },
     spread: {
       spec: { replicas: 3 },
       story: [],

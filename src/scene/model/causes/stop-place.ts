@@ -19,6 +19,8 @@ export interface PlaceSources {
   /** The pod that a process runs in. */
   backendOf(process: Place): OwnedPod | undefined;
   hasNoEndpoints(service: Ref): boolean;
+  /** The headless Service whose name the called pod has just failed to resolve, for lack of a ready pod. */
+  unlistedServiceBehind(call: FailedCall): Ref | undefined;
   isNode(machine: string): boolean;
 }
 
@@ -34,6 +36,9 @@ function findPlace(call: FailedCall, entrance: Ref, sources: PlaceSources): Stop
     return { kind: 'policy', ref: `NetworkPolicy/${failure.policies[0]}` };
   if (failure.kind === 'no-endpoints' && service !== undefined)
     return { kind: 'service', ref: `Service/${service}` };
+
+  const unlisted = sources.unlistedServiceBehind(call);
+  if (unlisted !== undefined) return { kind: 'service', ref: unlisted };
 
   // An ingress controller answers with an error of its own if it has no pod to pass a request to.
   const callee = sources.backendAt(address.host);

@@ -16,7 +16,7 @@ import { Questions } from './Questions.tsx';
 import { texts } from './texts.ts';
 import { longestRequestMs } from '#scene/record/request-counts.ts';
 import css from './activity.module.css';
-import { WorkloadOutcomes } from './WorkloadOutcomes.tsx';
+import { Verdicts } from './Verdicts.tsx';
 
 interface OutcomeProps {
   readonly entry: Entry;
@@ -66,7 +66,7 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
           data-is-fault={entry.isFault}
         >
           {isOlder && <b data-now>{say(texts.now())} </b>}
-          {workloads.length > 0 && <WorkloadOutcomes rows={workloads} />}
+          {workloads.length > 0 && <Verdicts rows={workloads} />}
           {!awaitsChapters && (
             <p>
               <Marked text={say(sentence)} />

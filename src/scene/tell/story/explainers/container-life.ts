@@ -14,6 +14,7 @@ import {
 import { referencesOf } from '../../../model/relations.ts';
 import { shortPod } from '../../../record/names.ts';
 import {
+  awaitsCallee,
   ofFailedProbe,
   ofFatalProbe,
   ofLimit,
@@ -97,9 +98,9 @@ export const probeFailure = defineExplainer({
   kind: 'probe',
   matches: (effect, story) => !effect.data.success && isLive(effect, story),
   key: ({ data, workload }) => `${data.probe} ${workload}`,
-  *explain([effect], { effects }) {
+  *explain([effect], story) {
     const { probe, container, output } = effect.data;
-    const failures = effectsOf(effects, 'kubelet.probe').filter(
+    const failures = effectsOf(story.effects, 'kubelet.probe').filter(
       ({ object, data }) => object === effect.object && !data.success,
     );
     // Most servers fail a readiness probe or two during startup.
@@ -107,7 +108,9 @@ export const probeFailure = defineExplainer({
     yield {
       at: effect,
       sentence: texts.probeFails({ probe, pod: nameOf(effect.object) }),
-      settings: settingsOfPod(effect, (pod) => ofFailedProbe(pod, container, probe, output)),
+      settings: settingsOfPod(effect, (pod) =>
+        ofFailedProbe(story.at(effect).application(), pod, container, probe, output),
+      ),
       about: texts[probe](),
       closeUp: 'life',
       waitMs: 35_000,
@@ -123,7 +126,7 @@ export const containerKill = defineExplainer({
   beat: 'restart',
   matches: (effect, story) => effect.isRestart ?? isLive(effect, story),
   key: byWorkload,
-  *explain([effect]) {
+  *explain([effect], story) {
     const waitMs = 1000 * ((effect.pod?.spec.terminationGracePeriodSeconds ?? 30) + 3);
     const { container, message } = effect.data;
     const kind = (['liveness', 'startup'] as const).find((each) =>
@@ -132,7 +135,10 @@ export const containerKill = defineExplainer({
     yield {
       at: effect,
       sentence: kind ? texts.killsForProbe({ container, probe: kind }) : texts.kills({ message }),
-      settings: kind && settingsOfPod(effect, (pod) => ofFatalProbe(pod, container, kind)),
+      settings:
+        kind && !awaitsCallee(story.at(effect).application(), effect.workload)
+          ? settingsOfPod(effect, (pod) => ofFatalProbe(pod, container, kind))
+          : undefined,
       about: texts.aboutGrace(),
       closeUp: effect.pod && 'life',
       waitMs,

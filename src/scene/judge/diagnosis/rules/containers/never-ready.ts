@@ -4,7 +4,8 @@ import { findCondition } from '#api/meta/conditions.ts';
 import { explainRequest, findRepeated } from '../../exit-causes.ts';
 import { findProbeFailure, probeTexts, repairProbe } from '../../probes.ts';
 import { closeUpOfPod, containersWhere, describe, type Rule } from '../../problem.ts';
-import { ofFailedProbe } from '../../../settings/containers.ts';
+import { findDeadDependencies } from '../../../../model/causes/dependencies.ts';
+import { isTimeout, ofFailedProbe } from '../../../settings/containers.ts';
 import { sourceOfPod } from '../../../settings/setting.ts';
 
 const texts = defineTexts('problem.never-ready', {
@@ -51,6 +52,7 @@ export const neverReady: Rule = {
       // A readiness check may return 5xx because a Service that the program calls is down.
       const isServerError = failure.params.answer.startsWith('5');
       const callees = app.callsOf(workload).flatMap(({ service }) => service?.ref ?? []);
+      const hanging = isTimeout(failure.params.answer) ? findDeadDependencies(app, workload) : [];
       // A program that hasn't opened its port may be waiting for a Service.
       const request = failure.reason === 'silent' ? findRepeated(app, pod) : undefined;
       const wait = request && explainRequest(app, pod, request);
@@ -63,13 +65,14 @@ export const neverReady: Rule = {
         title: texts.title({ name: workload.name }),
         sentence: { ...texts, ...probeTexts }[failure.reason](failure.params),
         settings: ofFailedProbe(
+          app,
           sourceOfPod(pod.object, workload.ref),
           container.name,
           'readiness',
           failure.params.answer,
         ),
         commands: [describe(pod)],
-        awaitedServices: isServerError ? callees : [],
+        awaitedServices: isServerError ? callees : hanging,
         repair: repairProbe(workload, [...field, 'readinessProbe'], failure),
         why: closeUpOfPod('life', pod),
         ...cause,

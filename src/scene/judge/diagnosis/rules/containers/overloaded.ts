@@ -75,7 +75,7 @@ export const overloaded: Rule = {
         uneven.length + autoscalersOf(app, workload.ref).length === 0;
       const timeouts = (['liveness', 'readiness'] as const).flatMap((kind) => {
         const { answer = '' } = findProbeFailure(app, pod, container, kind)?.params ?? {};
-        return ofFailedProbe(source, container.name, kind, answer);
+        return ofFailedProbe(app, source, container.name, kind, answer);
       });
       const wasKilled = wasKilledWhileBusy(app, status, pod);
       yield {

@@ -1,8 +1,8 @@
 // The kubelet restarts a container because its liveness or startup probe fails.
-import { findFailingCallees } from '../../../../model/causes/failing-callees.ts';
+import { findDeadDependencies, findFailingCallees } from '../../../../model/causes/dependencies.ts';
 import { defineTexts } from '#text/text.ts';
 import type { ContainerStatus, Probe } from '#api/generated/core-v1.ts';
-import type { Application } from '../../../../model/application.ts';
+import type { Application, Workload } from '../../../../model/application.ts';
 import { definedFields } from '#lib/defined-fields.ts';
 import { findProbeFailure, probeTexts, repairProbe } from '../../probes.ts';
 import {
@@ -13,7 +13,7 @@ import {
   recentEnd,
   type Rule,
 } from '../../problem.ts';
-import { ofFailedProbe, ofFatalProbe } from '../../../settings/containers.ts';
+import { isTimeout, ofFailedProbe, ofFatalProbe } from '../../../settings/containers.ts';
 import { sourceOfPod } from '../../../settings/setting.ts';
 
 const texts = defineTexts('problem.probe-kills', {
@@ -44,6 +44,12 @@ function hasRecovered(
   const firstCheckMs = 1000 * (initialDelaySeconds + periodSeconds + timeoutSeconds + 1);
   // The start is in whole seconds, and may be in the same one as the old container's last failure.
   return runningMs > firstCheckMs && failedMs < app.nowMs - runningMs + 1000;
+}
+
+/** A probe that gets a server error, or no answer, may only be passing on a failed call. */
+function findAwaited(app: Application, workload: Workload, answer: string) {
+  if (isTimeout(answer)) return findDeadDependencies(app, workload);
+  return /^5\d\d$/.test(answer) ? findFailingCallees(app, workload) : [];
 }
 
 export const probeKills: Rule = {
@@ -110,15 +116,12 @@ export const probeKills: Rule = {
             kindOfProbe: kind,
           }),
           settings: [
-            ...ofFailedProbe(source, container.name, kind, failure.params.answer),
+            ...ofFailedProbe(app, source, container.name, kind, failure.params.answer),
             // No amount of patience helps a probe that checks the wrong thing.
             ...(failure.reason === 'silent' ? ofFatalProbe(source, container.name, kind) : []),
           ],
           commands: [describe(pod)],
-          // A probe that gets a server error may only be passing on a failed call.
-          awaitedServices: /^5\d\d$/.test(failure.params.answer)
-            ? findFailingCallees(app, workload)
-            : [],
+          awaitedServices: findAwaited(app, workload, failure.params.answer),
           asConsequence: texts.deep({ name: workload.name, kindOfProbe: kind }),
           repair: isSlow
             ? setField(workload, [...field, 'startupProbe'], startupProbe)

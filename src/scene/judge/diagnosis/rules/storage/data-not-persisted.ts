@@ -34,13 +34,16 @@ export function describeDataRisk(app: Application, workload: Workload): Finding 
   const { container, directory, unusedMount, mount } = storage;
   const base = { about: workload, title: texts.title({ name }) };
   if (unusedMount === undefined || mount !== undefined) {
-    const volume = workload.spec.volumes?.find((each) => each.name === mount?.name);
+    const { volumes = [] } = workload.spec;
+    const volume = volumes.find((each) => each.name === mount?.name);
     // Demos and tests do this on purpose.
     return {
       ...base,
       level: 'note',
       isRisk: true,
-      field: storage.field,
+      field: volume?.emptyDir
+        ? [...workload.template, 'spec', 'volumes', volumes.indexOf(volume), 'emptyDir']
+        : storage.field,
       sentence: volume?.emptyDir
         ? texts.emptyDir({ name, directory, volume: volume.name })
         : texts.usual({ name, directory }),

@@ -1,16 +1,16 @@
-// The workloads that are or were down, or have lost data, each with its reason and a link to the line that helps.
+// The apps that are or were down, or have lost data, each with its reason and a link to the line that helps.
 import { useState } from 'react';
 import { defineText } from '#text/text.ts';
-import type { WorkloadOutcome } from '#scene/tell/outcomes/workload-outcomes.ts';
+import type { VerdictRow } from '#scene/tell/outcomes/verdict-rows.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { useIsShort } from '../../design/wide.ts';
 import { useSay } from '../../i18n/say.ts';
 import { QuotedSettings } from '../../pictures/problems/QuotedSettings.tsx';
 import css from './activity.module.css';
 
-const more = defineText('workload-outcome.more', '{{count}} more');
+const more = defineText('verdict.more', '{{count}} more');
 
-export function WorkloadOutcomes({ rows }: { readonly rows: readonly WorkloadOutcome[] }) {
+export function Verdicts({ rows }: { readonly rows: readonly VerdictRow[] }) {
   const say = useSay();
   const [showsAll, setShowsAll] = useState(false);
   const room = useIsShort() ? 1 : 3;
@@ -19,13 +19,13 @@ export function WorkloadOutcomes({ rows }: { readonly rows: readonly WorkloadOut
 
   return (
     <ul className={css.workloads}>
-      {shown.map(({ ref, kind, name, owner, state, reason, setting, advice }, at) => (
+      {shown.map(({ ref, kind, name, owner, state, isCounting, reason, setting, advice }, at) => (
         <li
           key={ref}
           data-workload-outcome={ref}
           data-state={kind}
           data-advice={advice?.kind}
-          data-is-counting={kind === 'evictedIn' || undefined}
+          data-is-counting={isCounting || undefined}
         >
           <span>
             <b translate="no">{name}</b> {owner && <small>{say(owner)}</small>}

@@ -1,0 +1,197 @@
+// The words for an app's verdict (`judge/verdicts/`): its state in bold, and then why, and its data.
+import { joinSentences } from '#text/formats.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
+import { addedAnnotation } from '#api/add-ons/added.ts';
+import { distinctName } from '../../judge/diagnosis/place-words.ts';
+import { describeDataRisk } from '../../judge/diagnosis/rules/storage/data-not-persisted.ts';
+import type { Advice } from '../../judge/settings/advice.ts';
+import type { Setting } from '../../judge/settings/setting.ts';
+import type { AppVerdict, Casualty } from '../../judge/verdicts/app-verdict.ts';
+import { fates, isLoss, type DataFate } from '../../judge/verdicts/data-fate.ts';
+import { isOwn, type Application, type Workload } from '../../model/application.ts';
+import type { Ref } from '../../model/catalog.ts';
+import { shortList, shortMachine } from '../../record/names.ts';
+
+const states = defineTexts('verdict.state', {
+  gone: 'Gone',
+  down: 'Down',
+  partlyDown: 'Partly down',
+  untilNode: {
+    one: 'until {{nodes}} returns',
+    other: 'until one of {{nodes, and}} returns',
+  },
+  untilControlPlane: 'at least until the control plane is back',
+  starting: 'and starting again',
+  soFar: '({{time}} so far)',
+  wasDown: 'Was down for {{time}}',
+  wasPartlyDown: 'Was partly down for {{time}}',
+  emptied: 'Started again without its data',
+  short: 'Missing a pod',
+  ours: 'our add-on',
+  addOn: 'add-on',
+});
+
+const reasons = defineTexts('verdict.reason', {
+  depends: { one: '{{names}} depends on {{name}}.', other: '{{names, and}} depend on {{name}}.' },
+  mayDepend: 'This assumes that {{names, and}} can’t work without {{name}}.',
+  unknown:
+    'Its callers are unknown, and this assumes that {{names, workloads}} can work without it.',
+  followed: '{{names, and}} stopped being Ready without {{name}}.',
+  isBack: '{{name}} is serving again.',
+  wasThere: {
+    one: '{{name}}’s only serving pod was on {{nodes}}.',
+    other: 'All of {{name}}’s serving pods were on {{nodes, and}}.',
+  },
+  lostAll: '{{name}} was left without a serving pod.',
+  noOwner: 'It has no owner, so nothing replaces it.',
+  others: '{{names, workloads}} went down too.',
+  stillWaiting: '{{client}} is still waiting on its connection to the old pod.',
+});
+
+const data = defineTexts('verdict.data', {
+  lost: 'The data of {{names, and}} wasn’t on a persistent volume, and is lost.',
+  leftBehind:
+    '{{names, and}} started again without the data, which is still in a hostPath on {{node}}.',
+  willBeLost:
+    'The data of {{names, and}} isn’t on a persistent volume, and will be lost with the pod.',
+  willBeLeft:
+    'The data of {{names, and}} is intact in a hostPath on {{node}}, but a pod on another node won’t have it.',
+  waiting: 'The data of {{names, and}} is intact, and waits on {{node}}.',
+  intact: 'The data of {{names, and}} is intact.',
+  localClass: 'Our `{{storageClass}}` storage is local to a node. Yours may not be.',
+  advice:
+    'A PersistentVolumeClaim would keep it. On local storage, the pod then waits for its node.',
+});
+
+/** One row of an entry. It is plain data. */
+export interface VerdictRow {
+  readonly kind: AppVerdict['kind'];
+  /** The workload that caused it. */
+  readonly ref: Ref;
+  /** The app's. It has a namespace if another workload has the same name. */
+  readonly name: string;
+  /** Whose it is, if it isn't the user's. */
+  readonly owner?: Sentence | undefined;
+  readonly state: Sentence;
+  /** Whether `state` changes every second. */
+  readonly isCounting: boolean;
+  readonly reason?: Sentence | undefined;
+  /** The line that keeps the pod on the lost node. */
+  readonly setting?: Setting | undefined;
+  readonly advice?: Advice | undefined;
+  /** The workloads that have started again without their data. */
+  readonly emptied: readonly string[];
+}
+
+function clock(ms: number): string {
+  const seconds = Math.max(0, Math.ceil(Math.round(ms) / 1000));
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+}
+
+const namesOf = (workloads: readonly Workload[]) => {
+  const names = [...new Set(workloads.map(({ name }) => name))];
+  return { names: shortList(names), count: names.length };
+};
+
+const listNodes = (nodes: readonly string[]) =>
+  shortList([...new Set(nodes.map(shortMachine))].sort());
+
+const isServing = ({ kind }: AppVerdict): boolean =>
+  kind === 'emptied' || kind === 'recovered' || kind === 'short';
+
+function describeState(verdict: AppVerdict): Sentence {
+  const { app, kind, downMs, isPartial, cause } = verdict;
+  const time = downMs === undefined ? undefined : clock(downMs);
+  if (kind === 'gone' && app.workloads.length === 1) return states.gone();
+  if (isServing(verdict) && time) return states[isPartial ? 'wasPartlyDown' : 'wasDown']({ time });
+  if (kind === 'emptied' || kind === 'short') return states[kind]();
+
+  const { nodes = [] } = cause?.outage ?? {};
+  const parts = [states[isPartial ? 'partlyDown' : 'down']()];
+  if (kind === 'untilControlPlane' || kind === 'starting') parts.push(states[kind]());
+  if (kind === 'untilNode')
+    parts.push(states.untilNode({ nodes: listNodes(nodes), count: nodes.length }));
+  if (time !== undefined) parts.push(states.soFar({ time }));
+
+  return joinSentences(parts);
+}
+
+function* describeCause(
+  verdict: AppVerdict,
+  { workload, nodes, outage }: Casualty,
+): Iterable<Sentence> {
+  const {
+    calls = [],
+    followers = [],
+    others = [],
+    possibleCallers = [],
+    pin,
+    waitingClient,
+  } = verdict;
+  const { name, kind, object } = workload;
+  const known = calls.filter(({ isGuessed }) => !isGuessed);
+
+  if (followers.length > 0)
+    yield reasons.followed({ ...namesOf(followers.map((each) => each.workload)), name });
+  else if (known.length > 0)
+    yield reasons.depends({ ...namesOf(known.map(({ caller }) => caller)), name });
+  else if (calls.length > 0)
+    yield reasons.mayDepend({ ...namesOf(calls.map(({ caller }) => caller)), name });
+
+  yield nodes.length > 0
+    ? reasons.wasThere({ name, nodes: listNodes(nodes), count: nodes.length })
+    : reasons.lostAll({ name });
+  // A pod is also a workload by itself if its owner is a Node or a custom resource.
+  if (kind === 'Pod' && !object.metadata.ownerReferences?.length) yield reasons.noOwner();
+  if (pin !== undefined && 'reason' in pin) yield pin.reason;
+  if (possibleCallers.length > 0) yield reasons.unknown(namesOf(possibleCallers));
+  if (!outage && !isServing(verdict)) yield reasons.isBack({ name });
+  if (others.length > 0) yield reasons.others(namesOf(others.map((each) => each.workload)));
+  if (waitingClient !== undefined) yield reasons.stillWaiting({ client: waitingClient });
+}
+
+function* describeData(all: readonly DataFate[]): Iterable<Sentence> {
+  for (const fate of fates) {
+    const some = all.filter((each) => each.fate === fate);
+    const node = listNodes(some.map((each) => each.node));
+    const storageClass = some.find(({ localClass }) => localClass)?.localClass;
+
+    if (some.length > 0) yield data[fate]({ ...namesOf(some.map((each) => each.workload)), node });
+    if (storageClass !== undefined) yield data.localClass({ storageClass });
+  }
+}
+
+/** A volume that is merely in the wrong place gets the words of its problem. A cache gets no advice. */
+function adviseVolume(app: Application, { workload, fate }: DataFate): Advice | undefined {
+  const risk = fate === 'lost' ? describeDataRisk(app, workload) : undefined;
+  if (risk === undefined) return undefined;
+
+  const { facts: [fact] = [], field = [] } = risk;
+  const sentence = fact ? joinSentences([fact, risk.sentence], '. ') : data.advice();
+  return { kind: 'volume', object: workload.ref, field, sentence };
+}
+
+/** `then` is the moment before the loss. */
+export function describeVerdict(then: Application, verdict: AppVerdict): VerdictRow {
+  const { app, kind, cause, pin, downMs } = verdict;
+  const own = then.workloads.filter(isOwn).map(({ ref }) => ref);
+  const isOurs = app.front.object.metadata.annotations?.[addedAnnotation] !== undefined;
+  const losses = verdict.data.filter(isLoss);
+  const [ofVolume] = losses.flatMap((each) => adviseVolume(then, each) ?? []);
+
+  return {
+    kind,
+    ref: ((cause ?? verdict.data[0])?.workload ?? app.front).ref,
+    name: distinctName(app.front.ref, own),
+    owner: isOwn(app.front) ? undefined : states[isOurs ? 'ours' : 'addOn'](),
+    state: describeState(verdict),
+    isCounting: downMs !== undefined && !isServing(verdict),
+    reason: joinSentences([
+      ...(cause ? describeCause(verdict, cause) : []),
+      ...describeData(verdict.data),
+    ]),
+    setting: pin && 'setting' in pin ? pin.setting : undefined,
+    advice: ofVolume ?? verdict.advice,
+    emptied: losses.map(({ workload }) => workload.name),
+  };
+}
