@@ -135,26 +135,56 @@ test('Share saves the timeline as a picture, and drafts a figure of it', async (
   });
 });
 
-test("a call that isn't in the manifests is said to be unknown, and can be added", async ({
+const guessedApp = [
+  ['api', 'image: example.com/api, ports: [{containerPort: 3000}]', 'port: 80, targetPort: 5000'],
+  ['db', 'image: redis', 'port: 6379'],
+].map(
+  ([name, container, port]) => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec: {containers: [{name: app, ${container}}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: ${name}}
+spec: {selector: {app: ${name}}, ports: [{${port}}]}
+`,
+);
+
+test("an Apply asks what the manifests don't say, and Undo asks again", async ({
   terrarium,
   page,
 }) => {
   await terrarium.open();
   await terrarium.speed(10);
-  await terrarium.type(
-    'k create deploy api --image=example.com/api:1; k create deploy db --image=redis; k expose deploy api --port=80; k expose deploy db --port=6379',
-  );
+  await terrarium.openFile('my.yaml', guessedApp.join('---\n'));
+  await terrarium.apply();
   await terrarium.view('apps');
 
+  const [port, calls] = [
+    page.locator('[data-question="port"]'),
+    page.locator('[data-question="calls"]'),
+  ];
   const note = page.locator('[data-unknown-calls]');
+  const entry = page.locator('[data-entry]').last();
   await expect(note).toContainText('only the calls to db');
-  await note.getByRole('button').click();
-  await page.getByRole('menuitem', { name: 'From api' }).click();
-  await page.getByRole('menuitemcheckbox', { name: 'db' }).click();
+  await port.getByRole('button', { name: '5000' }).click();
+  await expect(entry).toContainText('You said that api listens on 5000, which restarts its pods');
+  await expect(entry.locator('[data-first-visitors]')).toContainText('calling api');
+  await expect(port).toHaveCount(0);
+
+  await calls.getByRole('button', { name: 'Yes' }).click();
   await expect(
     page.locator('[data-wire="Deployment/default/api > Service/default/db"]'),
   ).toHaveCount(1);
   await expect(note).toHaveCount(0);
+
+  await page.locator('[data-undo]').click();
+  await expect(calls).toBeVisible();
 });
 
 test('a cut between two workers is on the map until it is repaired', async ({

@@ -58,6 +58,7 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
           <Costs entry={entry} hasPlaces={!hidesProblems} />
         </div>
       )}
+      {isOfApply && <Questions entry={entry} />}
       {sentence && (
         <div
           className={css.outcome}
@@ -75,7 +76,6 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
           {!isPast && <OutcomeLinks entry={entry} isCaughtUp={!isAheadOfMap} />}
         </div>
       )}
-      {isOfApply && <Questions entry={entry} />}
       {!isPast && (
         <div className={css.next}>
           <NextAction entry={entry} isCaughtUp={!isAheadOfMap} />

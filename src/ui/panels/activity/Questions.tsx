@@ -10,7 +10,7 @@ import css from './activity.module.css';
 
 const note = defineText(
   'question.note',
-  'Terrarium can’t see inside your images. An answer restarts those pods, and doesn’t change your file.',
+  'An answer restarts those pods, and doesn’t change your file.',
 );
 
 export function Questions({ entry }: { readonly entry: Entry }) {

@@ -1,5 +1,6 @@
 // Chooses the one thing to try after the newest entry.
 import type { Offer } from '#scene/model/offer.ts';
+import { readAnswer } from '#scene/model/stand-in-patch.ts';
 import type { Entry } from '#session/protocol.ts';
 
 export const startsVisitors = ({ kind, actions }: Entry): boolean =>
@@ -16,6 +17,8 @@ export function nextActionOf(entry: Entry, { isCaughtUp, hasSite }: Standing) {
   const isWaiting = entry.awaitedRepair !== undefined;
   if (entry.remedy !== undefined) return 'after-fault';
   if (hasSite && !isWaiting) return 'open-app';
+  // Rolling back an answer isn't worth trying.
+  if (readAnswer(entry.line) !== undefined && !isWaiting) return undefined;
 
   const isAtRest = (isCaughtUp && (entry.end !== undefined || isWaiting)) || startsVisitors(entry);
   return isAtRest ? 'suggestion' : undefined;

@@ -32,7 +32,7 @@ export function awaitsFirstVisitors(page: Page): boolean {
  * Any input other than an answer, an Undo or another cluster ends the wait.
  */
 export function sendFirstVisitors(page: Page, line: string, finished: Promise<void>): void {
-  const { apps, errors, run, session } = page;
+  const { activity, apps, errors, run, session } = page;
   let isDue = false;
 
   const check = (): void => {
@@ -42,11 +42,12 @@ export function sendFirstVisitors(page: Page, line: string, finished: Promise<vo
     const site = frontDoorOf(page);
     if (!isDue || !isWatching || site?.isReady !== true) return;
 
-    // They would fail only because of what we assume about its port.
+    // They would fail only because of what we assume about its port, or of an answer's restart.
+    const { line: latest = '', end } = activity.state.entries.at(-1) ?? {};
     const isPortUnknown = apps.state.questions.some(
       ({ kind, workload }) => kind === 'port' && site.workloads.includes(workload),
     );
-    if (isPortUnknown) return;
+    if (isPortUnknown || (readAnswer(latest) !== undefined && end === undefined)) return;
 
     stop();
 
@@ -62,6 +63,7 @@ export function sendFirstVisitors(page: Page, line: string, finished: Promise<vo
       ((command.line === line && !command.file) || readAnswer(command.line) !== undefined));
 
   const subscriptions = [
+    activity.subscribe(check),
     apps.subscribe(check),
     run.subscribe(check),
     session.onInput(({ command }) => isPartOfApply(command) || stop()),
