@@ -27,9 +27,15 @@ export function formatCaption(caption: Caption, { run, language }: Script): stri
   return lines.join(' ').slice(0, limits.captionLength);
 }
 
+/** A nested value, such as a hook's, reads as raw YAML in plain text. Its field's name is enough. */
+function withoutNesting(sentence: Sentence): Sentence {
+  const [, setting] = /^([\w.]+): [{[].*[{[]/.exec(String(sentence.params['setting'])) ?? [];
+  return setting ? { ...sentence, params: { ...sentence.params, setting } } : sentence;
+}
+
 export const describeChapter = ({ sentence, settings }: Chapter): Caption => [
   sentence,
-  ...settings.map((each) => each.sentence),
+  ...settings.map((each) => withoutNesting(each.sentence)),
 ];
 
 export const drawnWorkloads = (records: Records, focus: Focus) =>
@@ -58,6 +64,12 @@ export function countDrawnPods(records: Records, focus: Focus): Sentence | undef
 
 const countsPods = ({ topic, text }: Sentence): boolean =>
   'parts' in text ? text.parts.some(countsPods) : topic === 'pod-count';
+
+export const tellsDeletion = (sentence: Sentence | undefined): boolean =>
+  sentence !== undefined &&
+  ('parts' in sentence.text
+    ? sentence.text.parts.some(tellsDeletion)
+    : sentence.topic === 'deletion');
 
 /** The page leaves a lost node's pod count to the map's labels, which a small figure may not have. */
 const isOnlyOfNodes = ({ text, topic }: Sentence): boolean =>

@@ -494,6 +494,55 @@ test('a draft of two calls to a guarded pod starts on Apps, and its captions out
   expect(frames.at(-1)).toMatchObject({ caption: 'Not you.', apps: undefined });
 });
 
+const crowded = [
+  'create deploy db --image=postgres',
+  'create deploy other --image=nginx',
+  'create deploy web --image=nginx; kubectl expose deploy web --port=80',
+  'create deploy front --image=example.com/front; kubectl set env deploy/front WEB_HOST=web',
+].map((each) => `kubectl ${each}`);
+
+async function draftAfter(setup: readonly string[], line: string) {
+  const { outline, recording } = await draftOf([setup.join('; '), line].map(typed), 15, {
+    run: newRun('single'),
+  });
+  const captions = playedStops(recording).map(({ caption }) => caption);
+  return { show: outline.attributes['show'], text: captions.join('\n') };
+}
+
+test("a draft draws its subject and that one's caller, and no crash loop beside them", async () => {
+  const { show } = await draftAfter(crowded, 'kubectl scale deploy web --replicas=2');
+  expect(show).toMatch(/^web front control-plane/);
+});
+
+test("a new pod's request is told in order, with its answer, and its deletion once", async () => {
+  const { text } = await draftAfter(
+    crowded.slice(2, 3),
+    'kubectl run c --rm -it --restart=Never --image=busybox -- wget -qO- web',
+  );
+
+  expect(text).toMatch(/CoreDNS resolves.*endpoint of Service web.*HTTP 200.*Pod c was deleted/s);
+  expect(text).not.toContain('is gone');
+});
+
+test('a preStop hook is followed by SIGTERM, and runs while the endpoint is removed', async () => {
+  const containers = [
+    { name: 'api', image: 'nginx', lifecycle: { preStop: { sleep: { seconds: 4 } } } },
+  ];
+  const { text } = await draftAfter(
+    [
+      bare('api', { containers }).line,
+      'kubectl expose pod api --port=80',
+      'kubectl run client --image=redis',
+    ],
+    'kubectl delete pod api',
+  );
+
+  expect(text).toMatch(
+    /runs the preStop hook.*out of Service api. The preStop hook is still.*sends SIGTERM/s,
+  );
+  expect(text).not.toMatch(/[{}]|now runs the image/);
+});
+
 const slowProbe =
   '        readinessProbe: {httpGet: {path: /, port: 80}, initialDelaySeconds: 4, periodSeconds: 2}\n';
 const captionOf = ({ stops }: Recording, key: string) =>

@@ -241,7 +241,7 @@ test('a request through an Ingress lights the rule that matched, in both picture
   expect(stops.map(({ segments }) => segments[0]?.text)).toEqual([
     'A client requests /api/items, which reaches the ingress controller.',
     "Ingress site's rule for /api matches, and sends the request to Service api.",
-    `The controller picks ${pod}, one of the Service's 2 ready pods.`,
+    `The controller picks ${pod}, one of the Service's 2 ready pods. The response is HTTP 200.`,
   ]);
 
   const type = { say: sayIn.en, measure: (text: string) => text.length * 8 };

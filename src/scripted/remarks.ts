@@ -52,7 +52,8 @@ function describeUpdate(before: Records, drawn: readonly Workload[]): Sentence |
     pods.every((pod) => imagesOf(pod).includes(image));
 
   for (const { row, name, pods } of drawn) {
-    const old = earlier.find((each) => each.row === row)?.pods ?? [];
+    // Pods without an owner share a row.
+    const old = earlier.find((each) => each.row === row && each.name === name)?.pods ?? [];
     const image = pods.flatMap(imagesOf).find((it) => allHave(pods, it) && !allHave(old, it));
     if (image !== undefined && pods.every(({ mark }) => mark === 'ready'))
       return texts.updated({ name, image: shortImage(image, 'digest') });

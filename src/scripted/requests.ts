@@ -9,6 +9,10 @@ import { parseRef, type Ref } from '#scene/model/catalog.ts';
 import { requestStages, type RequestStage, type ShownRequest } from './script.ts';
 
 const texts = defineTexts('figureRequest', {
+  resolved: 'CoreDNS resolves {{name}} to {{address}}.',
+  resolvedService: "CoreDNS resolves {{name}} to the Service's ClusterIP, {{address}}.",
+  answered: 'The response is HTTP {{status}}.',
+
   atPort: 'A client calls port {{port}} of {{node}}.',
   atEmptyNode: 'A client calls port {{port}} of {{node}}, which has no {{name}} pod.',
   atExternal: "A client calls Service {{name}}'s external address, which leads to {{node}}.",
@@ -89,6 +93,16 @@ const callerOf = ({ caller, callerNode }: TracedRequest): string | undefined =>
 function urlOf({ host, path }: NonNullable<TracedRequest['routing']>): string {
   const name = host.replace(/:\d+$/, '');
   return /\.[a-z][^.]*$/i.test(name) ? name + path : path;
+}
+
+function describeLookup({ lookup }: TracedRequest): Sentence | undefined {
+  return lookup && (lookup.isClusterIp ? texts.resolvedService : texts.resolved)(lookup);
+}
+
+/** Undefined unless there's one request, and it has reached a pod and got an HTTP response. */
+export function describeAnswer([only, ...others]: readonly TracedRequest[]): Sentence | undefined {
+  if (only?.status === undefined || others.length > 0 || isStopped(only)) return undefined;
+  return texts.answered({ status: String(only.status) });
 }
 
 function describeEntrance({ entrance, service, routing }: TracedRequest): Sentence {
@@ -218,6 +232,7 @@ function tellOne(request: TracedRequest): Told {
   const isHeldBack = failure?.kind === 'dropped' && failure.direction === 'egress';
 
   return {
+    lookup: listed(describeLookup(request)),
     call: [describeCall(request)],
     rule: listed(describeRule(request)),
     service: listed(isHeldBack ? undefined : describeChoice(request)),
@@ -265,6 +280,7 @@ function tellSeveral(requests: readonly TracedRequest[]): Told {
   const services = new Set(requests.flatMap(({ service }) => service?.ref ?? []));
   const isSplit = shared('call') && first.routing && services.size > 1;
   return {
+    lookup: shared('lookup'),
     call: shared('call') ?? [texts.several()],
     rule: isSplit ? [texts.split({ names: shortList([...services].map(nameOf)) })] : shared('rule'),
     service: listed(summarize(requests)),
@@ -293,7 +309,9 @@ export function findDecisions(requests: readonly TracedRequest[]): readonly Deci
       const stageCount = next ? requestStages.indexOf(next) : requestStages.length;
       const shown = group.map((request) => ({ request, stageCount }));
       const leg = legId(group[0] as TracedRequest, stage);
-      return { stage, leg, sentences: told[stage] ?? [], requests: [...earlier, ...shown] };
+      const answer = next ? undefined : describeAnswer(group);
+      const sentences = [...(told[stage] ?? []), ...(listed(answer) ?? [])];
+      return { stage, leg, sentences, requests: [...earlier, ...shown] };
     });
   });
 }

@@ -118,7 +118,7 @@ export interface Staging {
 }
 
 /** The stretches of a request's path, in order. Each can have a stop. */
-export const requestStages = ['call', 'rule', 'service', 'arrival', 'onward'] as const;
+export const requestStages = ['lookup', 'call', 'rule', 'service', 'arrival', 'onward'] as const;
 export type RequestStage = (typeof requestStages)[number];
 
 export interface ShownRequest {

@@ -12,12 +12,13 @@ import {
   describeResult,
   drawnWorkloads,
   formatCaption,
+  tellsDeletion,
   type Caption,
 } from './captions.ts';
 import type { Cluster } from './cluster.ts';
 import { describeChanges, describeParallelism, describeUnready } from './remarks.ts';
 import { showRequests } from './request-frames.ts';
-import { describeTraffic, findDecisions } from './requests.ts';
+import { describeAnswer, describeTraffic, findDecisions } from './requests.ts';
 import { frameMs, type RecordedFrame, type Script, type Segment, type Staging } from './script.ts';
 import {
   countOwnFrames,
@@ -30,6 +31,7 @@ import {
 import { findPodState, findSituation, type Situation } from './situations.ts';
 import { repeatsOf } from './stops.ts';
 import { sameData } from '#scene/record/diff.ts';
+import { withSigterm } from './termination.ts';
 import { describeTolerations } from './taints.ts';
 
 /**
@@ -81,6 +83,7 @@ function isSpare(
   if (next === undefined) return false;
   if (chapter === undefined) return key === 'action' && caption.every((each) => each === undefined);
   if (chapter.kind === 'completion') return next.key === 'result';
+  if (chapter.sentence.topic === 'deletion' && next.caption.some(tellsDeletion)) return true;
 
   // Apps draws no component, but it does draw the pods that the controllers create.
   const isPlain = chapter.scope === 'usual' && caption.filter(Boolean).length === 1;
@@ -180,9 +183,18 @@ export class StepSegments {
 
     const wave = findSecondWave(frames, starts);
     const { staging } = frames.at(-1) as RecordedFrame;
-    return [...starts, ...(wave ? [wave] : [])]
-      .sort((a, b) => a.from - b.from)
-      .map((start) => ({ ...start, caption: [...start.caption, this.remarkOn(start, staging)] }));
+    // No chapter tells a request's answer, because the page has the terminal for that.
+    const lastLeg = starts.findLast(({ chapter }) =>
+      /^(service|routing|policy)$/.test(chapter?.kind ?? ''),
+    );
+    const answer = describeAnswer(this.cluster.stepRequests().slice(0, 1));
+
+    return withSigterm([...starts, ...(wave ? [wave] : [])], frames, this.cluster)
+      .toSorted((a, b) => a.from - b.from)
+      .map((start) => {
+        const remark = start.key === lastLeg?.key ? answer : undefined;
+        return { ...start, caption: [...start.caption, remark ?? this.remarkOn(start, staging)] };
+      });
   }
 
   /** The result begins with the last change, but not before the last chapter is over. */
@@ -247,9 +259,9 @@ export class StepSegments {
       const { stage, sentences: caption } = decision;
       const { length } = decisions.slice(0, at).filter((each) => each.stage === stage);
       const key = length === 0 ? `request-${stage}` : `request-${stage}-${length + 1}`;
-      return at === 0
-        ? { key: 'action', from: 1, caption, decision }
-        : { key, from, caption, decision };
+      const isAction = stage === 'call' && length === 0;
+      const isOpening = isAction || at === 0;
+      return { key: isAction ? 'action' : key, from: isOpening ? 1 : from, caption, decision };
     });
   }
 
@@ -270,9 +282,10 @@ export class StepSegments {
 
     const chapters = this.findChapters(frames);
     const decisions = this.findRequestStops(frames);
+    const call = decisions.find(({ key }) => key === 'action');
     const last = decisions.at(-1);
     // A figure of a request begins with its client, and ends where it arrives.
-    if (last !== undefined && decisions.length > 1 && this.isOnlyRequest(frames, chapters))
+    if (last !== undefined && last !== call && this.isOnlyRequest(frames, chapters))
       return [{ ...before, caption: [] }, ...decisions.slice(0, -1), { ...last, key: 'result' }];
 
     const outcome = this.findResult(frames, chapters.at(-1) ?? action);
@@ -282,7 +295,7 @@ export class StepSegments {
     };
     const [first, ...others] = chapters;
     if (first?.chapter === undefined || first.chapter.atMs - this.startMs > promptMs)
-      return [before, decisions[0] ?? action, ...chapters, result];
+      return [before, call ?? action, ...chapters, result];
 
     return [before, { ...first, from: 1 }, ...others, result];
   }

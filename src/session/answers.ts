@@ -116,6 +116,8 @@ export interface InputOutcome {
   readonly line: string;
   /** Whether it neither changed the cluster, nor tried to, nor ran a command in a pod or called one. */
   readonly isRead: boolean;
+  /** Whether it's such a line that also ended with an error, as a typo does. */
+  readonly isMistake: boolean;
   /** What it did to the cluster. Undefined if nothing, as with a request to an app. */
   readonly effect: 'fault' | 'repair' | 'change' | undefined;
   readonly chapters: readonly Chapter[];

@@ -404,6 +404,11 @@ function outcomeOf(live: LiveRun, input: number): InputOutcome | undefined {
     effect,
     line: live.scene.story(first)?.line ?? '',
     isRead: change === undefined,
+    isMistake:
+      change === undefined &&
+      effectsOf(live.scene.effects.get(root)?.effects ?? [], 'exit').some(
+        ({ data }) => data.isLast && data.exitCode !== 0,
+      ),
     chapters: isPlayed ? chaptersOf(story?.bursts) : [],
   };
 }

@@ -198,7 +198,12 @@ function around(
   stepNumber: number,
 ): readonly Passage[] {
   // A quota rejects a pod only after a controller has decided to create it.
-  const usual = steps.filter(({ kind, beat }) => waveBeats.has(beat) || kind === 'rejection');
+  // A packet's way through a Service is no part of a wave, and must stay in its order.
+  const usual = steps.filter(
+    ({ kind, beat, closeUp }) =>
+      (waveBeats.has(beat) && !(beat === 'service' && closeUp?.name === 'path')) ||
+      kind === 'rejection',
+  );
   const others = steps.filter((step) => !usual.includes(step));
   return [
     ...inFull(others.filter(({ atMs }) => atMs <= wave.toMs)),

@@ -46,6 +46,12 @@ export interface TracedRequest {
   readonly caller?: PodOnPath | undefined;
   readonly callerNode?: string | undefined;
   readonly entrance?: Entrance | undefined;
+  /** Set if the caller got the address from CoreDNS. */
+  readonly lookup?:
+    | { readonly name: string; readonly address: string; readonly isClusterIp: boolean }
+    | undefined;
+  /** The HTTP status that the caller got. */
+  readonly status?: number | undefined;
   /** Set if an ingress or gateway controller got it. The fields below are then about its backend. */
   readonly routing?: RouteReport | undefined;
   readonly service?: ServiceOnPath | undefined;
@@ -234,7 +240,30 @@ function readArrival(app: Application, last: Connection, service: Entry<Service>
   };
 }
 
-function readChain(chain: Chain, applicationAt: (atMs: number) => Application): TracedRequest {
+/** What the caller learned before and after its connection. */
+function readAnswers(app: Application, dial: Dial, { effects }: Recording) {
+  const { data, event } = dial;
+  const address = parseAddress(remoteOf(dial)).host;
+  const name = effectsOf(effects, 'coredns.answered')
+    .filter((each) => each.event < event && parseAddress(each.data.from).host === data.source)
+    .findLast((each) => each.data.values.includes(address))
+    ?.data.name.replace(/\.$/, '');
+  const isClusterIp = app.serviceAt(address)?.object.spec.clusterIP === address;
+  const response = effectsOf(effects, 'response').find(
+    (each) => data.type === 'net.opened' && each.data.connection === data.connection,
+  );
+
+  return {
+    lookup: name === undefined ? undefined : { name, address, isClusterIp },
+    status: response?.data.status,
+  };
+}
+
+function readChain(
+  chain: Chain,
+  recording: Recording,
+  applicationAt: (atMs: number) => Application,
+): TracedRequest {
   const { first, routing, backend, onward } = chain;
   const { atMs, data } = first.dial;
   const { machine } = first.call.from;
@@ -247,10 +276,11 @@ function readChain(chain: Chain, applicationAt: (atMs: number) => Application): 
     caller: podOnPath(app, app.podAt(data.source)),
     callerNode: isNode(app, machine) ? machine : undefined,
     entrance: entranceOf(app, first),
+    ...readAnswers(app, first.dial, recording),
     routing,
     service: service && serviceOnPath(app, service),
     ...(last ? readArrival(app, last, service) : { policies: [] }),
-    onward: onward.map((each) => readChain(each, applicationAt)),
+    onward: onward.map((each) => readChain(each, recording, applicationAt)),
   };
 }
 
@@ -263,7 +293,7 @@ export function traceRequests(
   if (!hasDials) return [];
 
   const chains = chainsOf(recording, applicationAt(recording.root.atMs));
-  const requests = chains.map((chain) => readChain(chain, applicationAt));
+  const requests = chains.map((chain) => readChain(chain, recording, applicationAt));
   if (!recording.hasMoreCalls) return requests;
 
   // The recording may end in the middle of the last one.

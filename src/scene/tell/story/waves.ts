@@ -88,7 +88,7 @@ function toWave(changes: readonly [PodChange, ...PodChange[]]): Wave {
   // The kubelet only reports a failure. Lit, it would look like the cause.
   const isFailure = main.state === 'failing';
   return {
-    sentence,
+    sentence: main.state === 'gone' ? { ...sentence, topic: 'deletion' } : sentence,
     arrows: isFailure ? [] : arrows.filter(({ isWatch }) => isWatch !== true),
     highlighted: highlighted.filter((id) => !(isFailure && id.endsWith('/kubelet'))),
     fromMs: first.atMs,

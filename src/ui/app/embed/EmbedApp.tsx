@@ -293,7 +293,16 @@ function StartOver() {
 /** The URL of the same scene outside the frame. */
 function wholePage(): string {
   const url = new URL(location.href);
-  for (const name of ['embed', 'controls', 'start', 'autoplay', 'heading', 'figure', 'demo'])
+  for (const name of [
+    'embed',
+    'controls',
+    'start',
+    'autoplay',
+    'heading',
+    'figure',
+    'demo',
+    'unlisted',
+  ])
     url.searchParams.delete(name);
   return url.href;
 }

@@ -7,7 +7,7 @@ import { defineTexts } from '#text/text.ts';
 import { shortMachine } from '#scene/record/names.ts';
 import { Power, SquareTerminal } from 'lucide-react';
 import { useSay } from '../../i18n/say.ts';
-import { useRun } from '../../store/hooks/use-page.ts';
+import { usePage, useRun } from '../../store/hooks/use-page.ts';
 import { Words } from '../../design/Words.tsx';
 import css from './embed.module.css';
 
@@ -36,7 +36,10 @@ function isListed(command: Command): command is Step {
 export function Introduction({ run }: { readonly run: Run }) {
   const say = useSay();
   const replayed = useRun((state) => state.replayed);
-  const steps = run.inputs.map(({ command }) => command).filter(isListed);
+  const unlisted = usePage().address.embed?.unlisted ?? [];
+  const steps = run.inputs
+    .flatMap(({ command }, at) => (unlisted.includes(at) ? [] : command))
+    .filter(isListed);
 
   return (
     <div className={css.introduction} data-introduction>

@@ -30,7 +30,7 @@ const controlTexts = defineTexts('liveControl', {
   subtitle: 'Captions with Back and Next',
 });
 
-export function LiveTab({ run, watched, packed, problem }: Shared) {
+export function LiveTab({ run, watched, packed, mistakes, problem }: Shared) {
   const page = usePage();
   const hostUrl = useHostUrl();
   const carried = useCarried(run);
@@ -43,7 +43,7 @@ export function LiveTab({ run, watched, packed, problem }: Shared) {
     hidesDemo: demo !== 'absent' && (hidesDemo ?? first.hidesDemo),
   };
 
-  const path = livePath(options, packed);
+  const path = livePath({ ...options, unlisted: mistakes }, packed);
   const { copy, outcome } = useDelivery(path);
   const iframe = `<iframe src="${hostUrl}${path}" title="Terrarium" width="100%" height="${liveHeight}" loading="lazy" frameBorder="0"></iframe>`;
   const text = hostUrl === undefined || problem ? undefined : iframe;

@@ -11,7 +11,7 @@ import type { Sentence } from '#text/text.ts';
 import type { SceneRecord, PodRecord } from '#scene/record/records.ts';
 import { controlPlaneId, type Focus, type LayerName } from '#scene/draw/map/focus.ts';
 import { type TimelineModel } from '#scene/judge/availability/timeline.ts';
-import { parseRef } from '#scene/model/catalog.ts';
+import { parseRef, refOf } from '#scene/model/catalog.ts';
 import { isBuiltIn, rankRecords } from '#scene/model/subject.ts';
 import type { Answer, InputOutcome } from '#session/answers.ts';
 import { shopRun } from '#session/run/opening.ts';
@@ -25,16 +25,25 @@ import { tidyInputs } from './tidy-inputs.ts';
 import { limits, type Footage, type Script } from '#scripted/script.ts';
 import { revisionOf, workloadsIn } from '#scripted/situations.ts';
 import type { Chapter } from '#scene/tell/story/chapters.ts';
-import type { ElementId } from '#scene/tell/story/story.ts';
+import { podElementId, type ElementId } from '#scene/tell/story/story.ts';
+import type { AppGraph } from '#scene/model/apps/graph.ts';
 import type { MapDetails } from '#scene/draw/map/details.ts';
 import { nameToShow, oneBoxName } from '#scripted/parts.ts';
 import { findSharedServices } from '#scripted/remarks.ts';
 import { isAuthorsTaint } from '#scripted/taints.ts';
+import { podVerdict } from '#scene/model/facts/verdicts.ts';
 import { factsOfRecords } from '#scene/model/facts/facts.ts';
 import type { Setting } from '#scene/judge/settings/setting.ts';
 import { labels } from '#scene/draw/map/layers.ts';
 import type { Attributes } from '#scripted/edit-script.ts';
-import { partsOnPath, suitsApps, workloadsOnPath, type Subject } from './draft-picture.ts';
+import {
+  neighborsOf,
+  partsOnPath,
+  suitsApps,
+  workloadsBehind,
+  workloadsOnPath,
+  type Subject,
+} from './draft-picture.ts';
 
 /** By default, a draft shows at most this many of the latest entries. */
 const usualEntries = 10;
@@ -190,6 +199,7 @@ const countShares = (records: readonly SceneRecord[]): number =>
 /** What a draft's stops are about. */
 interface Shown extends Subject {
   readonly states: States;
+  readonly graph: Pick<AppGraph, 'spaces'>;
   /** The commands among them. */
   readonly lines: readonly string[];
   readonly chapters: readonly Chapter[];
@@ -254,7 +264,33 @@ function partsOf({ states, lines, chapters }: Shown, isSubject: boolean): readon
   return [oneBoxName, ...(hasClient ? ['kubectl'] : []), ...others];
 }
 
-/** The user's own workloads and whatever they have open, and whatever else changed in the meantime. */
+/** The ids of the workloads that had such a pod. */
+const idsWith = (states: States, isIt: (pod: PodRecord) => boolean): readonly string[] =>
+  states
+    .flatMap((records) => workloadsIn(records))
+    .flatMap(({ id, pods }) => (pods.some(isIt) ? id : []));
+
+/** The ids of the workloads that the entries wrote or cut off from a Service, or that a stop tells of. */
+function findInvolved({ states, chapters, graph, written }: Shown): readonly string[] {
+  const served = (states[0] ?? [])
+    .filter((each) => each.table === 'object')
+    .filter(({ namespace, labels: own }) =>
+      written.includes(refOf('Service', namespace, own['kubernetes.io/service-name'] ?? '')),
+    )
+    .flatMap(({ namespace, readyPods = [] }) =>
+      readyPods.map((name) => podElementId(`${namespace}/${name}`)),
+    );
+  const pods = [...served, ...chapters.flatMap(({ acting }) => acting)];
+
+  return [
+    ...workloadsBehind(graph, written).map(nameOf),
+    ...idsWith(states, ({ namespace, name }) =>
+      pods.includes(podElementId(`${namespace}/${name}`)),
+    ),
+  ];
+}
+
+/** The entries' subjects with their neighbors, and whatever the user has open. */
 function directionOf(
   { view, focus, lanes }: Watching,
   { groups }: TimelineModel,
@@ -268,24 +304,32 @@ function directionOf(
   const workloads = groups.flatMap(({ id, isNotable, workload }) =>
     workload && !isBuiltIn(workload) ? { id, isNotable, ...workload } : [],
   );
-  const notable = workloads.filter(({ isNotable }) => isNotable);
-  // Another namespace is another app.
-  const related = workloads.filter(
-    ({ namespace }) => notable.length === 0 || notable.some((each) => each.namespace === namespace),
-  );
   const layer = focus.layer === 'status' ? chooseLayer(shown) : focus.layer;
-
-  // A pair is usually a comparison, and so is a layer. Otherwise the rest are left over from earlier.
-  const isComparison =
-    related.length <= 2 || view === 'apps' || !['status', 'versions'].includes(layer);
   const hasChanged = (name: string) => groups.some(({ id, isNotable }) => id === name && isNotable);
   const isFailure = hasChanged('control-plane') || hasChanged('workers');
-  const told = isComparison || (notable.length === 0 && !isFailure) ? related : notable;
-  const involved = workloads.filter((each) => isOpen(each.id) || told.includes(each));
 
-  // The point of a failure is what happens to the app, even if that is nothing.
-  const [subject] = isFailure ? workloads.toSorted(compare) : [];
-  const drawn = workloads.filter((each) => each === subject || involved.includes(each));
+  // A crash loop goes on by itself, whatever the entries do.
+  const restless = idsWith(
+    shown.states.slice(0, 1),
+    (pod) => podVerdict(pod) === 'failing' || pod.restarts > 1,
+  );
+  const calm = workloads.filter(({ id }) => !restless.includes(nameOf(id)));
+  const involved = findInvolved(shown);
+  const subjects = workloads
+    .filter((each) => involved.includes(nameOf(each.id)) || (each.isNotable && calm.includes(each)))
+    .map(({ id }) => id);
+  // A request's own path says what it calls.
+  const neighbors =
+    isFailure || shown.requests.length > 0 ? [] : neighborsOf(shown.graph, subjects);
+
+  // The point of a failure or a node's change is what happens to the app, even if that is nothing.
+  const isOfNode =
+    subjects.length === 0 && shown.written.some((ref) => parseRef(ref).kind === 'Node');
+  const candidates = calm.length > 0 ? calm : workloads;
+  const [main] = isFailure || isOfNode ? candidates.toSorted(compare) : [];
+  const drawn = workloads.filter(
+    (each) => each === main || isOpen(each.id) || [...subjects, ...neighbors].includes(each.id),
+  );
   const refs = [...drawn.map(({ id }) => id), ...workloadsOnPath(shown.requests)];
   const names = [...new Set(refs.map(nameOf))];
   const listed = (all: readonly string[]) => all.slice(-limits.names).join(' ') || undefined;
@@ -371,6 +415,7 @@ export async function outlineRun(watching: Watching, from?: number): Promise<Out
     chapters: entries
       .flatMap(({ index }) => outcomes[index]?.chapters ?? [])
       .filter(({ atMs }) => atMs >= first.atMs && atMs <= momentMs),
+    graph: { spaces: apps?.spaces ?? [] },
     rows: apps?.map?.rows ?? {},
     // A request's path says more than the addresses along it.
     layer: (requests.flat().length === 0 && written?.layer) || 'status',

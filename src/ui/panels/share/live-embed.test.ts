@@ -32,7 +32,7 @@ test('an embed reads the options that Share writes, and an older one keeps its o
 
   for (const options of [
     { controls: ['failures', 'terminal'], hidesDemo: true },
-    { controls: [], hidesDemo: false },
+    { controls: [], hidesDemo: false, unlisted: [0, 12] },
   ] as const)
     expect(read(livePath(options, 'x'))).toMatchObject(options);
   expect(read('?embed=v1')).toMatchObject({ controls: ['time', 'subtitle'], hidesDemo: false });

@@ -9,6 +9,8 @@ export const liveHeight = 720;
 export interface LiveOptions {
   readonly controls: readonly ControlName[];
   readonly hidesDemo: boolean;
+  /** The indexes of the inputs that the poster leaves out. */
+  readonly unlisted?: readonly number[];
 }
 
 /** The demo's namespace in a flag, a manifest or a host name. A workload named `shop` isn't it. */
@@ -29,7 +31,11 @@ export const firstOptions = (run: Run, demo: DemoPresence): LiveOptions => ({
 });
 
 /** The part after the host's address. `packed` is the text of the run's link. */
-export function livePath({ controls, hidesDemo }: LiveOptions, packed: string): string {
+export function livePath(
+  { controls, hidesDemo, unlisted = [] }: LiveOptions,
+  packed: string,
+): string {
   const demo = hidesDemo ? '&demo=hidden' : '';
-  return `?embed=v1&controls=${controls.join(',') || 'none'}${demo}#run=${packed}`;
+  const omitted = unlisted.length > 0 ? `&unlisted=${unlisted.join(',')}` : '';
+  return `?embed=v1&controls=${controls.join(',') || 'none'}${demo}${omitted}#run=${packed}`;
 }

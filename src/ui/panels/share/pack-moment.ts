@@ -26,6 +26,8 @@ export interface Shared {
   /** The text after `#run=`. */
   readonly packed: string;
   readonly momentMs: number;
+  /** The indexes of the inputs that failed and changed nothing. */
+  readonly mistakes: readonly number[];
   /** Why the link could not be opened. */
   readonly problem: string | undefined;
 }
@@ -69,6 +71,7 @@ export async function packMoment(page: Page): Promise<Shared> {
   const story =
     told === undefined ? undefined : { root: told.root, step: Math.max(1, told.steps.length) };
   const landmark = await page.session.query({ query: 'landmark', atMs: momentMs, told: story });
+  const outcomes = (await page.session.query({ query: 'input-outcomes' })) ?? [];
   const packed = encodeLinkIfItFits({
     run,
     momentMs,
@@ -85,6 +88,7 @@ export async function packMoment(page: Page): Promise<Shared> {
     isCut: watched.inputs.length < whole.inputs.length,
     packed: packed ?? '',
     momentMs,
+    mistakes: watched.inputs.flatMap((_, at) => (outcomes[at]?.isMistake ? at : [])),
     problem:
       packed === undefined
         ? say(tooLarge(linkLimits))

@@ -86,6 +86,9 @@ export function spotOn({ lines }: Paths, id: ElementId): Point | undefined {
     const stage = requestStages.find((each) => legId(request, each) === id);
     if (stage === undefined) continue;
 
+    // A lookup has no leg, so its number stands where the path begins.
+    if (stage === 'lookup') return legs[0]?.line[0];
+
     const own = legs.findLast((leg) => leg.stage === stage && stage !== 'arrival');
     const { line } = own ?? (legs.at(-1) as Leg);
     const { x, y } = partOf(line, own ? 0.45 : 1).at(-1) as Point;

@@ -27,6 +27,8 @@ export interface EmbedOptions {
   readonly controls: readonly ControlName[];
   /** Whether the pictures leave out the demo shop. */
   readonly hidesDemo: boolean;
+  /** The indexes of a shared run's inputs that its poster leaves out, such as typos. */
+  readonly unlisted: readonly number[];
   /** Whether a scripted scene shows each command and its output below the caption. */
   readonly hasCommands: boolean;
   /** `view`: starts when scrolled into view; `tap`: waits for a tap; `now`: starts immediately. */
@@ -50,6 +52,7 @@ export function parseEmbed(search: string, hash = ''): EmbedOptions | undefined 
     isScripted: /[#&]steps=/.test(hash) || sceneAttributes.some((name) => query.has(name)),
     controls: controlNames.filter((name) => controls.includes(name)),
     hidesDemo: query.get('demo') === 'hidden',
+    unlisted: query.get('unlisted')?.match(/\d+/g)?.map(Number) ?? [],
     hasCommands: query.get('commands') !== 'hidden',
     start: start === 'tap' || start === 'now' ? start : 'view',
     heading: new URLSearchParams(search).get('heading')?.slice(0, 100),
