@@ -82,7 +82,8 @@ export default defineConfig({
     target: 'es2023',
     sourcemap: false,
     rolldownOptions: {
-      checks: { pluginTimings: false },
+      // React Flow's compiler runtime has a directive that only the React Compiler reads.
+      checks: { pluginTimings: false, moduleLevelDirective: false },
       input: ['index.html', 'figure.html'],
       // The first paint should need only the page's own script and one shared with figures, not two
       // dozen.
