@@ -253,3 +253,19 @@ test('Explain has the column and the only Next, and Back closes a dialog in a le
   await expect(page.getByRole('dialog')).toBeHidden();
   await expect(explain).toBeVisible();
 });
+
+test('a goal that asks to find something is met by reading it in Details', async ({
+  page,
+  terrarium,
+}) => {
+  const goal = page.locator('[data-check="found"]');
+  await terrarium.open('?notes=debugging');
+  await page.locator('[data-try-step="events"]').click();
+  await goal.waitFor();
+  await terrarium.picture();
+  await page.locator('[data-pod^="default/web-"]').first().click();
+  await expect(page.locator('[data-inspector] h2')).toContainText('web-');
+
+  await page.getByRole('tab', { name: 'Events' }).click();
+  await expect(goal).toHaveAttribute('data-state', 'green');
+});

@@ -22,7 +22,7 @@ export interface LessonView {
   readonly watched: Watched | undefined;
   /** Terminal output, with increasing ids. */
   readonly printed: readonly { readonly id: number; readonly text: string }[];
-  /** The text of the open inspector and etcd tool. */
+  /** What Details and the etcd tool show of the cluster. Empty if neither is open. */
   readonly inspected?: string;
   /** The editor that a command has opened in a terminal. */
   readonly editor?: (OpenEditor & { readonly text: string }) | undefined;

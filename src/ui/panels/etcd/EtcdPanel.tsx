@@ -7,6 +7,7 @@ import { Messages } from './Messages.tsx';
 import { Recovery } from './Recovery.tsx';
 import { DialogTabs } from '../../design/DialogTabs.tsx';
 import { etcdLabels } from '../../labels/etcd.ts';
+import { useInspected } from '../../store/hooks/use-inspected.ts';
 import css from './etcd.module.css';
 
 const pages = {
@@ -19,6 +20,7 @@ const names = Object.keys(pages) as readonly (keyof typeof pages)[];
 
 export function EtcdPanel() {
   const say = useSay();
+  useInspected('etcd');
   return (
     <div className={css.page} data-etcd-panel>
       <DialogTabs

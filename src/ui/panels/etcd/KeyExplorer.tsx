@@ -12,6 +12,7 @@ import { Button } from '../../design/Button.tsx';
 import { usePage } from '../../store/hooks/use-page.ts';
 import { etcdLabels } from '../../labels/etcd.ts';
 import panels from '../panels.module.css';
+import { useInspected } from '../../store/hooks/use-inspected.ts';
 import css from './etcd.module.css';
 
 export function KeyExplorer() {
@@ -44,6 +45,7 @@ export function KeyHistory({ name }: { readonly name: string }) {
   const version = versions[at];
   const before = versions[at - 1];
   const [listed, more] = useFirstItems(versions.toReversed(), 60);
+  useInspected([name, text(version)]);
   return (
     <>
       <h3 className={css.key} translate="no">

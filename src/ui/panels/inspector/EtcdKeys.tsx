@@ -8,7 +8,8 @@ import { useSay } from '../../i18n/say.ts';
 import { ShowMore } from '../../design/ShowMore.tsx';
 import { useGrowingAnswer } from './use-growing-answer.ts';
 import { panelsLabels } from '../../labels/panels.ts';
-import panels from '../panels.module.css';
+import { Code } from './Code.tsx';
+import { useInspected } from '../../store/hooks/use-inspected.ts';
 import css from './inspector.module.css';
 
 const texts = defineTexts('etcd-keys', {
@@ -33,6 +34,10 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
     prefix === '/registry/'
       ? undefined
       : prefix.slice(0, prefix.lastIndexOf('/', prefix.length - 2) + 1);
+  useInspected([
+    Object.keys(folders),
+    [...(own.answer?.keys ?? []), ...keys].map(({ key }) => key),
+  ]);
 
   const rowOf = (each: KeyEntry) => (
     <li key={each.key}>
@@ -55,11 +60,7 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
           )}
         </small>
       </button>
-      {open === each.key && (
-        <pre className={panels.code} tabIndex={0}>
-          {printYaml(each.value)}
-        </pre>
-      )}
+      {open === each.key && <Code text={printYaml(each.value)} />}
     </li>
   );
 

@@ -17,6 +17,7 @@ import { OverviewTab } from './OverviewTab.tsx';
 import { tabsOf, tabTitles } from './tabs.tsx';
 import { uiLabels } from '../../labels/ui.ts';
 import { aboutLabels } from '../../labels/about.ts';
+import { useInspected } from '../../store/hooks/use-inspected.ts';
 import css from './layout.module.css';
 
 const texts = defineTexts('details', {
@@ -54,6 +55,7 @@ function Selection({ id }: { readonly id: string }) {
   const answer = useAnswer({ query: 'overview', of: call ?? id });
   const lastAnswer = useLastKnown(answer);
   const overview = id.startsWith('message:') ? lastAnswer : answer;
+  useInspected([name, note]);
 
   const isGone = record === undefined && /^(pod|object|machine):/.test(id);
   const tabs = tabsOf(scene, id, overview?.example).filter((tab) => hasPictures || !tab.isPicture);

@@ -1,6 +1,7 @@
 // The first tab of every selection: one sentence, a few facts, its problems, a live picture of its
 // job, and what happens without it.
-import { Fragment } from 'react';
+import { Fragment, useState } from 'react';
+import type { Problem } from '#scene/judge/diagnosis/problem.ts';
 import { defineTexts, type Sentence } from '#text/text.ts';
 import { isLost, podVerdict } from '#scene/model/facts/verdicts.ts';
 import type { Space } from '#scene/model/apps/graph.ts';
@@ -29,6 +30,7 @@ import { uiLabels } from '../../labels/ui.ts';
 import { aboutLabels } from '../../labels/about.ts';
 import { parseElementId } from '../../store/workspace/element-id.ts';
 import panels from '../panels.module.css';
+import { useInspected } from '../../store/hooks/use-inspected.ts';
 import css from './layout.module.css';
 
 const texts = defineTexts('details.overview', {
@@ -152,6 +154,12 @@ export function OverviewTab({ id, record, sentence, overview, hasPictures, links
   const mainFacts = [...stateFacts(scene, id), ...facts].slice(0, maxFacts);
   const isVisitors = id === 'machine:traffic';
   const loss = isVisitors ? undefined : (stakeOf(page, record) ?? stake);
+  useInspected([
+    sentence,
+    owners,
+    mainFacts.map(({ value }) => words(value)),
+    hasPictures && diagram,
+  ]);
 
   return (
     <>
@@ -223,7 +231,7 @@ function Notes({ record }: Pick<Props, 'record'>) {
   return (
     <>
       {problems.map((problem, index) => (
-        <ProblemNote key={index} problem={problem} isOpen={false} isFramed />
+        <OwnProblem key={index} problem={problem} />
       ))}
       {record?.table === 'object' && record.kind === 'NetworkPolicy' && (
         <NetworkSummary object={record} />
@@ -231,6 +239,14 @@ function Notes({ record }: Pick<Props, 'record'>) {
       {isStandIn && <p className={css.remark}>{say(aboutLabels.standIn())}</p>}
     </>
   );
+}
+
+function OwnProblem({ problem }: { readonly problem: Problem }) {
+  const [isOpen, setOpen] = useState(false);
+  const { title, facts, sentence, evidence } = problem;
+  useInspected([[title, ...facts, sentence].map((each) => say(each)), isOpen && evidence?.text]);
+
+  return <ProblemNote problem={problem} isOpen={false} isFramed onToggle={setOpen} />;
 }
 
 function Owners({ owners }: { readonly owners: readonly Box[] }) {

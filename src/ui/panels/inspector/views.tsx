@@ -13,8 +13,10 @@ import { useScene, usePage } from '../../store/hooks/use-page.ts';
 import { appsLabels } from '../../labels/apps.ts';
 import { panelsLabels } from '../../labels/panels.ts';
 import { KeyHistory } from '../etcd/KeyExplorer.tsx';
+import { Code } from './Code.tsx';
 import { useGrowingAnswer } from './use-growing-answer.ts';
 import panels from '../panels.module.css';
+import { useInspected } from '../../store/hooks/use-inspected.ts';
 import css from './inspector.module.css';
 
 export function Enlarge({ subject }: { readonly subject: Subject }) {
@@ -54,6 +56,7 @@ export function StoredObject({ apiVersion, resource, namespace, name }: ObjectPr
   const object = { apiVersion, resource, namespace, name };
   const key = useAnswer({ query: 'key-of', ...object });
   const [isOpen, setOpen] = useState(false);
+  useInspected(key);
 
   return (
     <>
@@ -93,13 +96,11 @@ export function ObjectYaml({ apiVersion, resource, namespace, name }: ObjectProp
   const annotations = Object.keys(others).length === 0 ? undefined : others;
   return (
     <>
-      <pre className={`${panels.code} ${css.unwrapped}`} tabIndex={0}>
-        {printYaml({ ...object, metadata: { ...metadata, annotations } })}
-      </pre>
+      <Code text={printYaml({ ...object, metadata: { ...metadata, annotations } })} isUnwrapped />
       {applied !== undefined && (
         <details>
           <summary className={panels.soft}>{say(panelsLabels['inspector.lastApplied']())}</summary>
-          <pre className={panels.code} tabIndex={0}>{`${lastApplied}: ${applied}`}</pre>
+          <Code text={`${lastApplied}: ${applied}`} />
         </details>
       )}
     </>
@@ -151,6 +152,7 @@ export function Events({ kind, namespace, name, troublesOnly = false }: EventsPr
       return target?.kind === kind && target.name === name && (!troublesOnly || isTrouble(event));
     });
   const [latest, more] = useFirstItems(events.toReversed(), troublesOnly ? 3 : 60);
+  useInspected(latest.map(({ reason, note, message }) => `${reason} ${note ?? message}`));
   if (events.length === 0) return troublesOnly ? null : <Nothing />;
   return (
     <>
@@ -190,13 +192,13 @@ export function Logs({ machine, process }: { readonly machine: string; readonly 
   return (
     <>
       {lines.length > limit && <ShowMore onClick={grow} />}
-      <pre className={panels.code} tabIndex={0}>
-        {lines
+      <Code
+        text={lines
           .slice(-limit)
           .map((line) => (typeof line === 'string' ? line : (line.text ?? '')))
           .map((line) => (line.endsWith('\n') ? line : `${line}\n`))
           .join('')}
-      </pre>
+      />
     </>
   );
 }
@@ -208,6 +210,7 @@ export function Why({ of }: { readonly of: string }) {
   const steps = useAnswer({ query: 'why', of });
   const reason = useScene((scene) => say(reasonFor(scene, of)));
   const pod = useScene((scene) => scene.pods.get(of));
+  useInspected(reason);
   return (
     <>
       <p className={css.reason} data-reason>
@@ -266,6 +269,7 @@ export function RaftLog({
 }) {
   const say = useSay();
   const raft = useProcessView<RaftView>({ query: 'view', machine, process, view: 'raft' });
+  useInspected(raft);
   if (raft === undefined || raft === null) return <Nothing />;
   return (
     <>
@@ -313,9 +317,5 @@ export function TextView({
     view,
   });
   if (answer === undefined || answer === null) return <Nothing />;
-  return (
-    <pre className={`${panels.code} ${css.unwrapped}`} tabIndex={0}>
-      {answer.text}
-    </pre>
-  );
+  return <Code text={answer.text} isUnwrapped />;
 }

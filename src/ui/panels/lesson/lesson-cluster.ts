@@ -5,6 +5,7 @@ import type { Attempt } from '#lesson/attempt.ts';
 import type { Lesson } from '#lesson/lesson.ts';
 import { playRun, startRun } from '../../clusters/boot.ts';
 import { findUnsavedIn } from '../../store/files/draft-store.ts';
+import { Inspected } from '../../store/hooks/use-inspected.ts';
 import type { TerminalEntry } from '../../store/mirror/terminal-screen.ts';
 import type { Page } from '../../store/page.ts';
 
@@ -44,9 +45,7 @@ export const lessonView = (page: Page): LessonView => ({
     return shown.sort((a, b) => a.id - b.id);
   },
   get inspected() {
-    return [...document.querySelectorAll<HTMLElement>('[data-inspector], [data-etcd-panel]')]
-      .map((tool) => tool.innerText)
-      .join('\n');
+    return page.part(Inspected).text;
   },
 });
 

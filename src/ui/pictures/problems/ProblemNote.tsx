@@ -99,9 +99,16 @@ interface Props {
   /** Whether it's shown on its own, with its own frame. */
   readonly isFramed?: boolean;
   readonly stillWorks?: readonly Sentence[] | undefined;
+  readonly onToggle?: (isOpen: boolean) => void;
 }
 
-export function ProblemNote({ problem, isOpen, isFramed = false, stillWorks = [] }: Props) {
+export function ProblemNote({
+  problem,
+  isOpen,
+  isFramed = false,
+  stillWorks = [],
+  onToggle,
+}: Props) {
   const page = usePage();
   const say = useSay();
   const { evidence } = problem;
@@ -111,6 +118,7 @@ export function ProblemNote({ problem, isOpen, isFramed = false, stillWorks = []
       {...attributesOf(page, problem)}
       data-framed={isFramed}
       open={isOpen}
+      onToggle={({ currentTarget }) => onToggle?.(currentTarget.open)}
     >
       <summary className={css.message}>
         <Message problem={problem} />
