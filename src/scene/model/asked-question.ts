@@ -7,7 +7,8 @@ export interface AskedQuestion {
   readonly workload: Ref;
   readonly services: readonly Ref[];
   readonly sentence: Sentence;
-  readonly assumption: Sentence;
+  /** Set while it decides what visitors get: they come to the port, or one of the Services is down. */
+  readonly assumption: Sentence | undefined;
   /** Empty if it isn't asked now. */
   readonly answers: readonly { readonly label: Sentence; readonly line: string }[];
 }

@@ -38,7 +38,8 @@ export function runsStandIn(
   const { program = '', arePortsAssumed: isAssumed = false } =
     observed.factsOf(pod.uid, container) ?? {};
 
-  return program.endsWith('stand-in') || (isAssumed && !/^image(s\/|-server)/.test(program));
+  // These two also guess their ports, but read no annotations.
+  return program.endsWith('stand-in') || (isAssumed && !/image-server|traefik/.test(program));
 }
 
 /** Whether a container's open ports are only our guess, and so prove nothing about its image. */

@@ -22,7 +22,8 @@ const texts = defineTexts('question', {
   all: 'All',
   none: 'None of these',
   assumesPort: 'Terrarium assumes that {{name}} doesn’t listen on {{port}}.',
-  assumesNoCalls: 'Terrarium assumes that {{name}} makes no calls to {{names, and}}.',
+  assumesNoCalls:
+    'The callers of {{names, and}} are unknown. Terrarium assumes that {{name}} isn’t one of them.',
 });
 
 /** An `emptyDir` here holds nothing that anyone would miss. */
@@ -60,11 +61,12 @@ function wordPort(app: Application, question: PortQuestion): Wording {
   const others = open.filter((port, at) => at > 0 || inUse.includes(port));
   // The question stays open until the pods from before its answer are gone.
   const isAnswered = behaviorOf(workload, container)['listens-on'] !== undefined;
+  const isVisited = app.observed.visitors.some((each) => app.serviceNamed(each.target) === service);
 
   return {
     services: [service.ref],
     sentence: texts.port({ name }),
-    assumption: texts.assumesPort({ name, port: String(target) }),
+    assumption: isVisited ? texts.assumesPort({ name, port: String(target) }) : undefined,
     key: spec.containers.length > 1 ? `listens-on.${container}` : 'listens-on',
     values: isAnswered
       ? []
@@ -78,6 +80,7 @@ function wordPort(app: Application, question: PortQuestion): Wording {
 function wordCalls(app: Application, { workload, services, reachesData }: CallsQuestion): Wording {
   const names = services.map(({ name }) => name);
   const params = { name: workload.name, names: shortList(names) };
+  const down = services.flatMap((each) => (app.endpointsOf(each).length === 0 ? each.name : []));
   // The annotation replaces the calls that the stand-in has found in its settings.
   const known = app.callsOf(workload).flatMap(({ service, port }) => {
     if (service === undefined || service.object.spec.type === 'ExternalName') return [];
@@ -99,7 +102,8 @@ function wordCalls(app: Application, { workload, services, reachesData }: CallsQ
   return {
     services: services.map(({ ref }) => ref),
     sentence: texts.calls({ ...params, count: names.length }),
-    assumption: texts.assumesNoCalls(params),
+    assumption:
+      down.length > 0 ? texts.assumesNoCalls({ ...params, names: shortList(down) }) : undefined,
     key: 'calls',
     values: reachesData ? values : [],
   };

@@ -36,6 +36,11 @@ describe('a port', () => {
 
   it('is asked for with both numbers', () =>
     expect(asked(mismatch())).toEqual(['Which port does web listen on? 80=80 | 3000=3000']));
+  it('is asked for behind an interpreter, but not of a server that reads no annotations', () => {
+    const running = (program: string) =>
+      asked(mismatch({ facts: { program, arePortsAssumed: true } }));
+    expect(['images/python', 'image-server'].map((each) => running(each).length)).toEqual([1, 0]);
+  });
   it("keeps another Service's port open", () =>
     expect(
       asked(mismatch().service('other', { selector: { app: 'web' }, ports: [{ port: 3000 }] })),
@@ -104,6 +109,23 @@ describe('a call to a database', () => {
     expect(asked(given)).toEqual([]);
   });
   it('may cost temporary files', () => expect(asked(keeping('/tmp'))).toEqual(yesOrNo));
+});
+
+it('says what it assumes while that decides what visitors get', () => {
+  const assumed = (given: LiteralCluster) =>
+    askQuestions(given.application()).flatMap(({ assumption }) =>
+      assumption ? say('en', assumption) : [],
+    );
+  const down = site().workload('db', {
+    container: { image: 'postgres:16' },
+    app: { ready: false },
+  });
+
+  expect(assumed(site({ listens: [3000] }))).toEqual([]);
+  expect(assumed(site({ listens: [3000] }).visitors('web.team', 'xx'))).toEqual([
+    'Terrarium assumes that web doesn’t listen on 80.',
+  ]);
+  expect(assumed(down)).toEqual([expect.stringContaining('The callers of db are unknown')]);
 });
 
 it('recognizes only an answer as one', () => {

@@ -12,7 +12,7 @@ import { NewClusterNote } from './DemoNotes.tsx';
 import { FirstVisitors } from './FirstVisitors.tsx';
 import { NextAction, OutcomeLinks } from './Links.tsx';
 import { startsVisitors } from './next-action.ts';
-import { Questions } from './Questions.tsx';
+import { Assumption, Questions } from './Questions.tsx';
 import { texts } from './texts.ts';
 import { longestRequestMs } from '#scene/record/request-counts.ts';
 import css from './activity.module.css';
@@ -76,6 +76,7 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
           {!isPast && <OutcomeLinks entry={entry} isCaughtUp={!isAheadOfMap} />}
         </div>
       )}
+      {!isPast && !isOfApply && <Assumption hasVerdict={workloads.length > 0} />}
       {!isPast && (
         <div className={css.next}>
           <NextAction entry={entry} isCaughtUp={!isAheadOfMap} />

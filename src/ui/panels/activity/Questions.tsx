@@ -1,4 +1,4 @@
-// What only the app's author knows, with a button for each answer.
+// What only the app's author knows, with a button for each answer, and what we assume until then.
 import { questionsToAsk } from '#scene/model/asked-question.ts';
 import type { Entry } from '#session/protocol.ts';
 import { defineText } from '#text/text.ts';
@@ -48,5 +48,23 @@ export function Questions({ entry }: { readonly entry: Entry }) {
       ))}
       <p className={css.aside}>{say(note())}</p>
     </div>
+  );
+}
+
+/** What an outcome rests on. The verdict after a lost worker names the unknown callers by itself. */
+export function Assumption({ hasVerdict }: { readonly hasVerdict: boolean }) {
+  const say = useSay();
+  const isInLesson = useLesson(({ phase }) => phase !== 'list');
+  const assumption = useApps(
+    ({ questions }) =>
+      questions.find((each) => each.assumption && !(hasVerdict && each.kind === 'calls'))
+        ?.assumption,
+  );
+  if (assumption === undefined || isInLesson) return null;
+
+  return (
+    <p className={css.aside} data-assumption>
+      {say(assumption)}
+    </p>
   );
 }

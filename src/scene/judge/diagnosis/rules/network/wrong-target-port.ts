@@ -12,7 +12,7 @@ import {
 import type { Entry } from '../../../../model/catalog.ts';
 import { targetPortOf } from '../../../../model/causes/policy-check.ts';
 import { describe, kubectl, setField, type Finding, type Rule } from '../../problem.ts';
-import { arePortsKnown, openPorts } from '../../../../model/ports.ts';
+import { arePortsKnown, behaviorOf, openPorts } from '../../../../model/ports.ts';
 import { ofClosedPort } from '../../../settings/services.ts';
 
 const texts = defineTexts('problem.wrong-target-port', {
@@ -69,8 +69,14 @@ function checkNumbers(
 
   const listeners = app.observed.listenersOf(pod.object.status?.podIP ?? '') ?? [];
   const isKnown = arePortsKnown(app, pod);
-  const declared = declaredPortsOf(workload).map(({ containerPort }) => containerPort);
-  const open = (isKnown ? openPorts(app, pod) : undefined) ?? declared;
+  const declared = [
+    ...declaredPortsOf(workload).map(({ containerPort }) => containerPort),
+    // A sidecar's ports may still be unknown once the author has named the app's.
+    ...workload.spec.containers.flatMap(
+      ({ name }) => behaviorOf(pod.object, name)['listens-on'] ?? [],
+    ),
+  ];
+  const open = (isKnown ? openPorts(app, pod) : undefined) ?? [...new Set(declared)];
   const { ports = [] } = service.object.spec ?? {};
   const targets = ports.map((each) =>
     each.protocol === 'TCP' ? targetPortOf(workload, each) : undefined,
