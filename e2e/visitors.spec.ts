@@ -185,6 +185,10 @@ test("an Apply asks what the manifests don't say, and Undo asks again", async ({
 
   await page.locator('[data-undo]').click();
   await expect(calls).toBeVisible();
+
+  await terrarium.type('kubectl scale deploy db --replicas=0');
+  await terrarium.panel('activity');
+  await expect(entry.locator('[data-assumption]')).toContainText('The callers of db are unknown');
 });
 
 test('a cut between two workers is on the map until it is repaired', async ({

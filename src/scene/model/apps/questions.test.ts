@@ -125,7 +125,16 @@ it('says what it assumes while that decides what visitors get', () => {
   expect(assumed(site({ listens: [3000] }).visitors('web.team', 'xx'))).toEqual([
     'Terrarium assumes that web doesn’t listen on 80.',
   ]);
-  expect(assumed(down)).toEqual([expect.stringContaining('The callers of db are unknown')]);
+
+  const scaled = site()
+    .workload('cache', { container: { image: 'redis' }, pods: [] })
+    .service('cache');
+  const deleted = withApp(cluster(), 'web').service('db', { ports: [{ port: 5432 }] });
+  expect([down, scaled, deleted].flatMap(assumed)).toEqual(
+    ['db', 'cache', 'db'].map((name) =>
+      expect.stringContaining(`The callers of ${name} are unknown`),
+    ),
+  );
 });
 
 it('recognizes only an answer as one', () => {

@@ -3,7 +3,14 @@
 import type { Service } from '#api/generated/core-v1.ts';
 import { memoizeByIdentity } from '#lib/memoize.ts';
 import { databaseImages } from '#wire/images/database-images.ts';
-import { isAlive, isLasting, isOwn, type Application, type Workload } from '../application.ts';
+import {
+  isAlive,
+  isLasting,
+  isOwn,
+  wantedOf,
+  type Application,
+  type Workload,
+} from '../application.ts';
 import type { Entry } from '../catalog.ts';
 import { targetPortOf } from '../causes/policy-check.ts';
 import { behaviorOf, openPorts, runsStandIn } from '../ports.ts';
@@ -38,6 +45,12 @@ const databaseTool = /adminer|pgadmin|phpmyadmin|mongo-express|redis-?(commander
 
 const isTool = ({ spec }: Workload): boolean =>
   spec.containers.every(({ image = '' }) => databaseTool.test(image));
+
+/** A database's callers stay unknown when it's scaled to zero, and when only its Service is left. */
+const isServer = (workload: Workload): boolean => isLasting(workload) || wantedOf(workload) === 0;
+const isOfDatabase = ({ object: { spec } }: Entry<Service>): boolean =>
+  spec.selector !== undefined &&
+  spec.ports?.some(({ port }) => databasePorts.includes(port)) === true;
 
 /** The pods' TCP ports that a Service sends to. */
 export const targetsOf = ({ object }: Entry<Service>, workload: Workload): readonly number[] =>
@@ -121,6 +134,8 @@ function askCalls(app: Application, served: readonly Served[]): CallsQuestion[] 
         ({ way, workloads }, at) =>
           (at === 0 || way !== 'ClusterIP') && workloads.includes(workload.ref),
       );
+  const isNamed = (service: Entry<Service>) =>
+    app.workloads.some((from) => app.callsOf(from).some((call) => call.service === service));
   const leadsToData = (workload: Workload) =>
     databases.includes(workload) ||
     calls.some(({ from, to }) => from === workload && databases.includes(to));
@@ -139,7 +154,8 @@ function askCalls(app: Application, served: readonly Served[]): CallsQuestion[] 
 
     const open = served.filter(
       ({ service, workloads }) =>
-        service.namespace === workload.namespace && workloads.every(isOpen),
+        service.namespace === workload.namespace &&
+        (workloads.length > 0 ? workloads.every(isOpen) : !isNamed(service)),
     );
     // A database often has a headless Service too. One name for it is enough.
     const distinct = open.filter(
@@ -161,8 +177,8 @@ export const openQuestions = memoizeByIdentity((app: Application): readonly Ques
   const served = app.catalog
     .list('Service')
     .filter(isOwn)
-    .map((service) => ({ service, workloads: app.selectedBy(service).filter(isLasting) }))
-    .filter(({ workloads }) => workloads.length > 0);
+    .map((service) => ({ service, workloads: app.selectedBy(service).filter(isServer) }))
+    .filter(({ service, workloads }) => workloads.length > 0 || isOfDatabase(service));
   const ports = served.flatMap(({ service, workloads }) =>
     workloads.flatMap((workload) => askPort(app, service, workload)),
   );
