@@ -241,3 +241,25 @@ test('choosing a picture uncovers it @everywhere @phone-turn', async ({ terrariu
   await expect(page.locator('[data-view="timeline"]')).toBeVisible();
   await expect(page.locator('[inert] [data-view="timeline"]')).toHaveCount(0);
 });
+
+test("after an upload, the first screen's slot applies all of its files", async ({
+  terrarium,
+  page,
+}) => {
+  const files = ['one', 'two'].map((name) => ({
+    name: `${name}.yaml`,
+    mimeType: 'text/yaml',
+    buffer: Buffer.from(`apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`),
+  }));
+
+  const slot = page.locator('[data-choice="apply-first"]');
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+  await page.locator('input[type=file][data-open]').setInputFiles(files);
+  await expect(slot).toHaveText('Apply all 2 files');
+
+  await slot.click();
+  await expect(page.locator('[data-back-to-demo]')).toBeVisible();
+  await terrarium.panel('terminal');
+  await expect(terrarium.terminal).toContainText(/one created\s*configmap\/two created/);
+});

@@ -58,7 +58,7 @@ it('follows a lost worker in one sentence, and describes an earlier moment as it
     name: 'clocks',
     pod: { name: expect.stringMatching(/^catalog-/) },
   });
-  expect(after(60).text).toContain('when their toleration runs out');
+  expect(after(60).text).toContain('only after a wait: their toleration');
   expect(after(300).text).toMatch(/replaced those pods on other nodes.$/);
 
   const back = after(20, 'on w2-k8s');

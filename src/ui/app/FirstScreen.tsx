@@ -4,8 +4,11 @@ import { defineTexts } from '#text/text.ts';
 import { Demo } from '../clusters/leave-demo.ts';
 import { Button } from '../design/Button.tsx';
 import { useSay } from '../i18n/say.ts';
+import { deskLabels } from '../labels/desk.ts';
 import { useDemoPhase } from '../panels/activity/DemoNotes.tsx';
+import { applyUpload } from '../panels/editor/apply.ts';
 import { ApplyButton } from '../panels/editor/FileControls.tsx';
+import { useMarks } from '../panels/editor/marks-store.ts';
 import { useOpenFile } from '../panels/editor/open-file.ts';
 import { SlotContent } from '../pictures/map/rows/Reserved.tsx';
 import { usePage } from '../store/hooks/use-page.ts';
@@ -22,7 +25,12 @@ function Slot() {
   const page = usePage();
   const say = useSay();
   const hasPromise = useDemoPhase() !== 'none';
-  const name = useOpenFile().file.path.split('/').at(-1) ?? '';
+  const {
+    file: { path },
+    texts: fileTexts,
+  } = useOpenFile();
+  const name = path.split('/').at(-1) ?? '';
+  const { unappliedFiles } = useMarks(path);
 
   return (
     <div className={css.slot}>
@@ -30,9 +38,19 @@ function Slot() {
         <b>{say(texts.invitation())}</b> {hasPromise && <span>{say(texts.promise())}</span>}
       </p>
       <div>
-        <ApplyButton kind="primary" choice="apply-first">
-          {say(texts.apply({ name }))}
-        </ApplyButton>
+        {unappliedFiles ? (
+          <Button
+            kind="primary"
+            onClick={() => page.errors.catch(applyUpload(page, path, fileTexts))}
+            data-choice="apply-first"
+          >
+            {say(deskLabels['files.applyAll']({ files: unappliedFiles }))}
+          </Button>
+        ) : (
+          <ApplyButton kind="primary" choice="apply-first">
+            {say(texts.apply({ name }))}
+          </ApplyButton>
+        )}
         {hasPromise && (
           <Button
             kind="quiet"

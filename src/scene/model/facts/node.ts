@@ -11,8 +11,9 @@ const texts = defineTexts('node', {
   unwatched: 'No controller manager is active, so the cluster still lists {{names, and}} as Ready.',
   lost: { one: '{{names}} is marked NotReady.', other: '{{names, and}} are marked NotReady.' },
   tolerating: {
-    one: '{{names}} is NotReady, so its pods are evicted when their toleration runs out.',
-    other: '{{names, and}} are NotReady, so their pods are evicted when their toleration runs out.',
+    one: '{{names}} is NotReady. It may come back, so its pods are evicted only after a wait: their toleration.',
+    other:
+      '{{names, and}} are NotReady. They may come back, so their pods are evicted only after a wait: their toleration.',
   },
   evicted: 'Kubernetes has given up on {{names, and}}, and evicted pods there.',
   replaced: 'Kubernetes has given up on {{names, and}}, and replaced those pods on other nodes.',

@@ -35,9 +35,9 @@ export default function Annotator({ file, texts }: Props) {
   const marks = useFoundMarks(file);
   usePlan(marks.objects, isManifest);
   useEffect(() => {
-    page.part(MarksStore).show({ ...marks, awaitsApplyAll });
+    page.part(MarksStore).show({ ...marks, unappliedFiles: awaitsApplyAll ? files : 0 });
     return () => page.part(MarksStore).show(noMarks);
-  }, [page, marks, awaitsApplyAll]);
+  }, [page, marks, awaitsApplyAll, files]);
 
   if (files < 2) return null;
 

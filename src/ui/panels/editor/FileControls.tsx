@@ -158,7 +158,7 @@ export function FileButtons({ isQuiet = false }: { readonly isQuiet?: boolean })
   const page = usePage();
   const say = useSay();
   const { path, isEdited } = useOpenFile().file;
-  const { awaitsApplyAll } = useMarks(path);
+  const { unappliedFiles } = useMarks(path);
   const isFreePlay = useLesson(({ phase }) => phase === 'list') && page.can.showActivity;
   // One more tab leaves room only for the icon of Examples, and two leave none.
   const moreTabs = useView(
@@ -181,7 +181,7 @@ export function FileButtons({ isQuiet = false }: { readonly isQuiet?: boolean })
       {!isEdited && !isListed && isFreePlay && moreTabs < 2 && (
         <ExamplesMenu kind="quiet" className={css.examples} isIcon={moreTabs > 0} />
       )}
-      <ApplyButton kind={isQuiet || awaitsApplyAll ? 'plain' : 'primary'}>
+      <ApplyButton kind={isQuiet || unappliedFiles ? 'plain' : 'primary'}>
         {say(panelsLabels['editor.apply']())}
       </ApplyButton>
     </div>

@@ -5,7 +5,7 @@ import { awaitsFirstVisitors, sendFirstVisitors } from './first-visitors.ts';
 import { runLine } from '../../store/commands/actions.ts';
 import { addUsualAddOns, whenFinished } from '../../store/commands/add-ons.ts';
 import { isEditorDraft } from '../../store/files/draft-store.ts';
-import { nameOf, pathOf } from '../../store/files/files-store.ts';
+import { byName, nameOf, pathOf } from '../../store/files/files-store.ts';
 import { firstPrompt, promptOf } from '../../store/mirror/terminal-store.ts';
 import { TypeAhead } from '../../store/commands/type-ahead.ts';
 import {
@@ -159,4 +159,10 @@ async function finish(page: Page, accepted: Accepted, line: string, waitsForVerd
   }
 
   await addUsualAddOns(page, accepted.event, line);
+}
+
+/** Apply all, for the upload that the file at `path` came in. `texts` has every file, by its absolute path. */
+export async function applyUpload(page: Page, path: string, texts: Files): Promise<void> {
+  const { fileSetOf } = await import('./file-set.ts');
+  await applyAll(page, fileSetOf(nameOf(path), byName(texts), page.part(UploadStore).state.names));
 }

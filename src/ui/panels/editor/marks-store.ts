@@ -43,8 +43,8 @@ export interface Marks {
   readonly related: readonly number[];
   /** The lines that differ from the stored object. */
   readonly differing: readonly number[];
-  /** Whether Apply all is the main button, because the file's folder hasn't been applied yet. */
-  readonly awaitsApplyAll?: boolean;
+  /** The number of files in its uploaded folder, until that is applied. Apply all is then the main button. */
+  readonly unappliedFiles?: number;
 }
 
 export const noMarks: Marks = { path: '', objects: [], notes: [], related: [], differing: [] };
@@ -55,7 +55,7 @@ export class MarksStore extends Store<Marks> {
   }
 
   show(marks: Marks): void {
-    this.setState({ awaitsApplyAll: false, ...marks });
+    this.setState({ unappliedFiles: 0, ...marks });
   }
 }
 

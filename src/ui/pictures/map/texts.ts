@@ -45,7 +45,7 @@ export const notes = defineTexts('map.note', {
   allSucceed: 'all succeed',
   allGet: 'all get HTTP {{code}}',
   someGet: '{{percent}}% get HTTP {{code}}',
-  someFail: '{{percent}}% fail',
+  someFail: '{{percent}}% fail now',
   failed: '{{count}} failed',
   allFail: 'all fail',
   systemPods: { one: '1 system pod', other: '{{count}} system pods' },
@@ -75,7 +75,8 @@ export const podWords = defineTexts('map.pod', {
 
 export const podRequests = defineTexts('map.requests', {
   answered: '{{count}} answered',
-  failed: '{{count}} failed',
+  // An entry's total also has the requests that reached no pod.
+  failed: '{{count}} failed here',
   both: 'Requests to this pod: {{answered}} answered, {{failed}} failed',
 });
 

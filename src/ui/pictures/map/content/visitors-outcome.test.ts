@@ -24,7 +24,7 @@ it.each([
 it.each([
   [{ percent: 0, failed: 9 }, false, 'all succeed', false],
   [{ percent: 0, failed: 9 }, true, '9 failed', true],
-  [{ percent: 30, failed: 9 }, true, '30% fail', true],
+  [{ percent: 30, failed: 9 }, true, '30% fail now', true],
   [{ percent: 100 }, false, 'all fail', true],
   [{ percent: 0, code: 404, codePercent: 100 }, false, 'all get HTTP 404', true],
   [{ percent: 0, code: 302, codePercent: 50 }, false, '50% get HTTP 302', false],
