@@ -9,7 +9,7 @@ import type { KernelEvent, MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { CredentialReport } from '#programs/control-plane/kube-apiserver/events.ts';
 import type { EvictionReport, FolderReport, PreStopReport } from '#programs/node/kubelet/events.ts';
 import { Application, isSystemNamespace } from './model/application.ts';
-import { catalogAt, refOf } from './model/catalog.ts';
+import { Catalogs, refOf } from './model/catalog.ts';
 import { Observations } from './model/observations.ts';
 import { Infrastructure } from './model/infrastructure.ts';
 import { ReducerContext } from './record/reducer-context.ts';
@@ -83,6 +83,7 @@ export class Scene {
   readonly trace = new TraceStore();
   readonly store: SceneStore;
   readonly keys = new KeyStore();
+  readonly catalogs: Catalogs;
   readonly files = new FileLog();
   readonly lastChange = new LastChange();
   readonly observations = new Observations();
@@ -135,6 +136,7 @@ export class Scene {
     this.hiddenNamespace = setup.hiddenNamespace;
     this.visits = new Visits(this.hiddenNamespace);
     this.store = new SceneStore();
+    this.catalogs = new Catalogs(this.keys, setup.epochMs);
     this.moments = new Moments(this.trace);
 
     const { trace, store, keys, observations, requests, faults, visits } = this;
@@ -525,7 +527,7 @@ export class Scene {
   applicationAt(atMs: number): Application {
     const { epochMs } = this.context;
     return new Application(
-      catalogAt(this.keys, atMs, epochMs),
+      this.catalogs.at(atMs),
       this.observations.at(atMs),
       epochMs + atMs,
       this.infrastructureAt(atMs),

@@ -66,7 +66,7 @@ function startDownload(): void {
 /** Whether the message suggests that the deferred code will be needed soon. */
 function asksForDownload(message: ToSession): boolean {
   switch (message.kind) {
-    case 'retry-download':
+    case 'start-download':
       return true;
     case 'command':
       return message.startsStory === true || download === 'failed';

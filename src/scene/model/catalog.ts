@@ -222,3 +222,28 @@ export function catalogAt(keys: KeyStore, atMs: number, epochMs: number): Catalo
   for (const [uid, warning] of warnings) catalog.warn(uid, warning);
   return catalog;
 }
+
+/** The present, the moment that the map shows, and a story's step. */
+const maxCatalogs = 3;
+
+/** Like `catalogAt`, but moments with no write between them share one catalog. */
+export class Catalogs {
+  /** By their number of writes, the most recently used last. */
+  private readonly recent = new Map<number, Catalog>();
+
+  constructor(
+    private readonly keys: KeyStore,
+    private readonly epochMs: number,
+  ) {}
+
+  at(atMs: number): Catalog {
+    const writes = this.keys.countWrites(atMs);
+    const catalog = this.recent.get(writes) ?? catalogAt(this.keys, atMs, this.epochMs);
+    this.recent.delete(writes);
+    this.recent.set(writes, catalog);
+
+    const [oldest = 0] = this.recent.keys();
+    if (this.recent.size > maxCatalogs) this.recent.delete(oldest);
+    return catalog;
+  }
+}

@@ -1,5 +1,6 @@
 // etcd's contents at every revision, built from the members' trace events. Used by the key explorer
 // and to look up full objects.
+import { partitionPoint } from '#lib/collections.ts';
 import { ascending } from '#lib/order.ts';
 import type { EventId } from '#kernel/host.ts';
 
@@ -31,6 +32,7 @@ const maxVersions = 400;
  * versions.
  */
 const largeStore = { keys: 10_000, maxVersions: 16 };
+const leaseKey = /^\/registry\/(master)?leases\//;
 
 /**
  * The versions of each key in etcd. Times are virtual milliseconds, and `Infinity` means the end of
@@ -38,11 +40,14 @@ const largeStore = { keys: 10_000, maxVersions: 16 };
  */
 export class KeyStore {
   private readonly keys = new Map<string, KeyVersion[]>();
+  /** The time of every write, except for the leases' constant renewals. */
+  private readonly writeTimes: number[] = [];
   revision = 0;
 
   put(key: string, version: KeyVersion): void {
     const versions = this.keys.get(key);
     this.revision = Math.max(this.revision, version.revision);
+    if (!leaseKey.test(key)) this.writeTimes.push(version.atMs);
     if (versions === undefined) this.keys.set(key, [version]);
     else {
       versions.push(version);
@@ -52,6 +57,11 @@ export class KeyStore {
       const limit = keepsFewer ? largeStore.maxVersions : maxVersions;
       if (versions.length > limit) versions.splice(1, limit >> 1);
     }
+  }
+
+  /** Two moments with the same count have the same contents, apart from leases. */
+  countWrites(untilMs: number): number {
+    return partitionPoint(this.writeTimes, (atMs) => atMs <= untilMs);
   }
 
   /** Drops the keys that were deleted before `atMs`. */

@@ -191,3 +191,24 @@ spec: {type: LoadBalancer, selector: {app: hello}, ports: [{port: 80}]}`;
   const app = `${correct.replace('nginx', `nginx, ${probe}`)}---${service}`;
   expect(startVisit()(app, 40_000).results).toEqual(['bad: Has a problem']);
 });
+
+it('narrates the older entries of a replayed run only once they come into view', () => {
+  const bench = new Workbench(shopRun());
+  for (let at = 0; at < 16; at++) {
+    bench.live.perform(parseAction(`kubectl label namespace default visit=${at} --overwrite`));
+    bench.wait(1);
+  }
+
+  const activity = new Activity(bench.live);
+  const told = (listed: number, chosen?: number) => {
+    const inView = { listed, chosen: activity.all[chosen ?? -1]?.root, shownMs: Infinity };
+    do activity.takeChanges(undefined, inView);
+    while (activity.hasBacklog);
+    return activity.all.map(({ steps }) => (steps.length > 0 ? 'x' : '.')).join('');
+  };
+
+  expect(told(4)).toBe('xxxx........xxxx');
+  expect(activity.all.every(({ wrote }) => wrote === 'object')).toBe(true);
+  expect(told(6)).toBe('xxxx......xxxxxx');
+  expect(told(6, 4)).toBe('xxxxxxxx..xxxxxx');
+}, 60_000);

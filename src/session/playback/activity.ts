@@ -23,6 +23,17 @@ const roundEveryMs = 5000;
 /** A later input may resolve a fault or a blocked story, which is followed for this long after each. */
 const resumeWithinMs = 600_000;
 
+/** The entries before and after the one that the user is looking at, which a step may lead to. */
+const neighbors = 3;
+
+/** The entries that a page shows. The others of a long, replayed run needn't be narrated yet. */
+export interface InView {
+  /** The number of latest entries. */
+  readonly listed: number;
+  readonly chosen: EventId | undefined;
+  readonly shownMs: number;
+}
+
 export class Activity {
   private readonly entries = new Map<EventId, Entry>();
   private readonly changed = new Set<EventId>();
@@ -49,14 +60,14 @@ export class Activity {
    * The entries that are new or have changed since the last call. `asked` is the root of the open
    * story, which gets an entry even if it's a read.
    */
-  takeChanges(asked?: EventId): readonly Entry[] {
+  takeChanges(asked?: EventId, inView?: InView): readonly Entry[] {
     this.readNewInputs();
     this.followReopened();
     for (const moment of this.undecided) this.decide(moment);
     if (asked !== undefined && !this.entries.has(asked)) this.addByRoot(asked);
     this.addOwnersOfLosses();
 
-    for (const root of this.takeTurns()) this.narrate(root);
+    for (const root of this.takeTurns(inView)) this.narrate(root);
     if (asked !== undefined && this.followed.has(asked)) this.narrate(asked);
     this.updateCosts();
 
@@ -79,9 +90,36 @@ export class Activity {
     this.lastFrameMs = nowMs;
   }
 
-  private takeTurns(): readonly EventId[] {
+  /** The commands that are out of view, and have never been narrated. */
+  private findPostponed({ listed, chosen, shownMs }: InView): ReadonlySet<EventId> {
+    if (this.entries.size <= listed) return new Set();
+
+    const { all } = this;
+    // The player's first button goes to the first entry.
+    const places = [
+      0,
+      all.findIndex(({ root }) => root === chosen),
+      all.findLastIndex(({ atMs }) => atMs <= shownMs),
+    ];
+    const isPostponed = ({ line, chapters }: Entry, at: number) =>
+      line !== '' &&
+      chapters === undefined &&
+      places.every((each) => Math.abs(each - at) > neighbors);
+
+    return new Set(
+      all
+        .slice(0, -listed)
+        .filter(isPostponed)
+        .map(({ root }) => root),
+    );
+  }
+
+  private takeTurns(inView: InView | undefined): readonly EventId[] {
     const { nowMs } = this.live;
-    const newest = [...this.followed.keys()].sort((a, b) => b - a);
+    const postponed = inView && this.findPostponed(inView);
+    const newest = [...this.followed.keys()]
+      .filter((root) => !postponed?.has(root))
+      .sort((a, b) => b - a);
     const older = newest.splice(maxFollowed);
     if (this.round.length === 0) {
       const isDue = nowMs - this.roundMs >= roundEveryMs;
@@ -192,6 +230,8 @@ export class Activity {
       line,
       file,
       hasNoStory,
+      applied: this.appliedBy(root),
+      wrote: this.writtenBy(root),
       isFault: level === 'bad',
       steps: [],
     });

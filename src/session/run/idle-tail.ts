@@ -11,7 +11,6 @@ import type { IdleTail } from '../answers.ts';
 import { computeDigest } from '../links/digest.ts';
 import type { LiveRun } from './live-run.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
-import { catalogAt } from '#scene/model/catalog.ts';
 import type { Job } from '#api/generated/batch-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 
@@ -35,8 +34,8 @@ function runsToCompletion({ spec, status }: Pod): boolean {
 }
 
 /** Such work can go on for a long time without changing any object, so it only looks idle. */
-function hasUnfinishedWork({ scene, nowMs, world }: LiveRun): boolean {
-  const catalog = catalogAt(scene.keys, nowMs, world.epochMs);
+function hasUnfinishedWork({ scene, nowMs }: LiveRun): boolean {
+  const catalog = scene.catalogs.at(nowMs);
   return (
     catalog.list('Job').some(({ object }) => isActiveJob(object)) ||
     catalog.list('Pod').some(({ object }) => runsToCompletion(object))

@@ -57,6 +57,10 @@ export class ObjectCount {
     return this.pods.size + this.others.size;
   }
 
+  get storedPods(): number {
+    return this.pods.size;
+  }
+
   /** The number of objects once every workload has its pods. */
   private get wanted(): number {
     const pods = [...this.wantedPods.values()].reduce((sum, each) => sum + each, 0);

@@ -61,7 +61,7 @@ function DownloadNotice() {
       <span>{isOutdated ? say(updatedText()) : say(uiLabels['notice.noTools']())}</span>
       <Button
         kind="primary"
-        onClick={() => (isOutdated ? location.reload() : page.session.retryDownload())}
+        onClick={() => (isOutdated ? location.reload() : page.session.startDownload())}
       >
         {say(uiLabels[isOutdated ? 'failure.reload' : 'failure.retry']())}
       </Button>

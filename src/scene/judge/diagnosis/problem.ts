@@ -1,4 +1,5 @@
 // The types for problems and the rules that find them, and the helpers that rules share.
+import { memoizeByIdentity } from '#lib/memoize.ts';
 import type { Sentence } from '#text/text.ts';
 import type { OfferedAddOn } from '#api/add-ons/to-add.ts';
 import type { Job } from '#api/generated/batch-v1.ts';
@@ -290,6 +291,16 @@ export function reportedFirst(
   return pods.toSorted((a, b) => Number(isLost(a)) - Number(isLost(b)));
 }
 
+/** Each workload's pods that report on their containers. A dozen rules read them. */
+const witnessesIn = memoizeByIdentity((app: Application) =>
+  app.workloads.map((workload) => ({
+    workload,
+    witnesses: [...reportedFirst(app, livePods(workload)), ...failedAttempt(app, workload)].filter(
+      ({ object: { status } }) => status?.containerStatuses ?? status?.initContainerStatuses,
+    ),
+  })),
+);
+
 export interface RunningContainer extends ContainerAt {
   readonly workload: Workload;
   readonly pod: Entry<Pod>;
@@ -304,12 +315,9 @@ export function* containersWhere(
   app: Application,
   matches: (status: ContainerStatus, pod: Entry<Pod>) => boolean,
 ): Iterable<RunningContainer> {
-  for (const workload of app.workloads) {
+  for (const { workload, witnesses } of witnessesIn(app)) {
     const found = new Set<string>();
-    for (const pod of [
-      ...reportedFirst(app, livePods(workload)),
-      ...failedAttempt(app, workload),
-    ]) {
+    for (const pod of witnesses) {
       const { spec, status: { initContainerStatuses = [], containerStatuses = [] } = {} } =
         pod.object;
 

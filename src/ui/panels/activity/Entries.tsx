@@ -26,6 +26,7 @@ import { Outcome } from './Outcome.tsx';
 const pageSize = 40;
 
 export function Entries({ children }: { readonly children: ReactNode }) {
+  const { session } = usePage();
   const say = useSay();
   const { entries, chosen } = useActivity((state) => state);
   const told = entryOf(
@@ -48,12 +49,22 @@ export function Entries({ children }: { readonly children: ReactNode }) {
   const box = useFollowOpenEntry(open?.root);
   const shown = entries.filter((entry, at) => at >= entries.length - count || entry === open);
 
+  const showEarlier = () => {
+    setCount(count + pageSize);
+    // The session stays one page ahead.
+    session.control({
+      control: 'activity',
+      chosen: chosen === 'none' ? undefined : chosen,
+      listed: count + 2 * pageSize,
+    });
+  };
+
   return (
     <div ref={box} className={css.activity}>
       <div>
         {children}
         {entries.length > count && (
-          <Button kind="quiet" onClick={() => setCount(count + pageSize)}>
+          <Button kind="quiet" onClick={showEarlier}>
             {say(texts.earlier())}
           </Button>
         )}

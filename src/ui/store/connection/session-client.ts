@@ -219,8 +219,8 @@ export class SessionClient {
     this.speedBeforeLesson = undefined;
   }
 
-  retryDownload(): void {
-    this.post({ kind: 'retry-download' });
+  startDownload(): void {
+    this.post({ kind: 'start-download' });
   }
 
   /** Terminates the worker and cancels pending requests. The next `start` creates a new worker. */
