@@ -80,10 +80,25 @@ async function renderWhileRestoring(
   document.body.inert = false;
 }
 
+/** The worker of an embed that starts at once loads while the embed's own code does. */
+function connectEmbedEarly(page: Page): void {
+  const { embed } = page.address;
+  if (embed?.start !== 'now' || embed.isScripted || embed.servesBlocks) return;
+
+  try {
+    page.connect();
+    page.session.startDownload();
+  } catch {
+    // The embed tries again, and shows the error.
+  }
+}
+
 async function showSimulation(): Promise<void> {
   const page = new Page({ ...browser, openPort: workerPort });
   const texts = startTextsOf(page, scopeOfStart(page));
   setTimeout(preloadTerminal, preloadAfterMs);
+
+  connectEmbedEarly(page);
 
   // An embed starts itself when it comes into view.
   const startsNow = page.address.embed === undefined;

@@ -27,6 +27,7 @@ import { useIsSideways } from '../design/wide.ts';
 import { uiLabels } from '../labels/ui.ts';
 import { pageLabels } from '../labels/page.ts';
 import { panelsLabels } from '../labels/panels.ts';
+import { NextRecorder } from '../store/connection/next-recorder.ts';
 import css from './page.module.css';
 
 export function TopBar({ compact = false }: { readonly compact?: boolean }) {
@@ -78,7 +79,12 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
         </Button>
       )}
       {controls === undefined && !compact && (
-        <Button kind="quiet" onClick={() => page.view.openDialog('share')} data-share>
+        <Button
+          kind="quiet"
+          onPointerEnter={() => page.part(NextRecorder).prepare()}
+          onClick={() => page.view.openDialog('share')}
+          data-share
+        >
           {say(uiLabels['header.share']())}
         </Button>
       )}

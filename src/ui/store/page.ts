@@ -83,6 +83,7 @@ export class Page {
 
   private readonly openPort: () => SessionPort;
   private readonly parts = new Map<new (page: Page) => object, object>();
+  private isConnected = false;
   private readonly done = new Set<string>();
 
   /** Needs no DOM, and starts no worker. */
@@ -123,7 +124,10 @@ export class Page {
    * unsupported.
    */
   connect(after?: Promise<void>): void {
+    if (this.isConnected) return;
+
     this.session.connect(after === undefined ? this.openPort() : after.then(this.openPort));
+    this.isConnected = true;
   }
 
   /**

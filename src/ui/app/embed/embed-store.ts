@@ -58,7 +58,7 @@ export class EmbedStore extends Store<EmbedState> {
   async restartScene(): Promise<void> {
     if (!this.checkAddress()) return;
     try {
-      if (this.state.phase === 'poster') this.page.connect();
+      this.page.connect();
       this.setState({ phase: 'starting' });
 
       const before = this.page.run.state.run;

@@ -12,7 +12,8 @@ import { parseScript } from '#scripted/parse-script.ts';
 import type { Footage, Recording, Script, Stop } from '#scripted/script.ts';
 import { applyCaptions, footageKey, nameOfStop } from '#scripted/stops.ts';
 import { fail, mistakes, ScriptError, type Mistake } from '#scripted/texts.ts';
-import { prepareRecorder, recordInWorker } from '../../pictures/scripted/record-in-worker.ts';
+import { NextRecorder } from '../../store/connection/next-recorder.ts';
+import { recordInWorker } from '../../pictures/scripted/record-in-worker.ts';
 import { stored } from '../../storage/registry.ts';
 import type { RunOptions } from '../../storage/share.ts';
 import type { Page } from '../../store/page.ts';
@@ -139,7 +140,9 @@ export class FigureEditor extends Store<EditorState> {
 
   private draft(): void {
     this.start('replacing', async (signal) => {
-      const record = prepareRecorder(signal);
+      this.page.part(NextRecorder).prepare();
+
+      const record = (script: Script) => this.recordFootage(script, signal);
       const found = await outlinePage(this.page, this.shared as Shared, this.choices.from);
       if (signal.aborted) return;
 
@@ -302,8 +305,12 @@ export class FigureEditor extends Store<EditorState> {
     }
   }
 
+  private recordFootage(script: Script, signal: AbortSignal): Promise<Footage> {
+    return recordInWorker(this.page.part(NextRecorder).take(), script, signal);
+  }
+
   private async record(script: Script, signal: AbortSignal): Promise<void> {
-    const footage = await recordInWorker(script, signal);
+    const footage = await this.recordFootage(script, signal);
 
     // Other parts can have other stops.
     const { work, markup } = this.state;

@@ -4,13 +4,11 @@ import type { Footage, RecordReply, RecordRequest, Script } from '#scripted/scri
 import { mistakes, ScriptError } from '#scripted/texts.ts';
 import type { FromSession } from '#session/protocol.ts';
 import { loadTexts } from '../../i18n/load-texts.ts';
-import { createWorker } from '../../store/connection/worker-port.ts';
 
 /** The limits on simulated time don't stop a script that keeps the cluster very busy. */
 const maxRealMs = 180_000;
 
-async function sendScript(worker: Worker, coming: Script | Promise<Script>): Promise<void> {
-  const script = await coming;
+async function sendScript(worker: Worker, script: Script): Promise<void> {
   await loadTexts(script.language, 'all');
 
   const catalog = catalogOf(script.language) ?? {};
@@ -19,11 +17,11 @@ async function sendScript(worker: Worker, coming: Script | Promise<Script>): Pro
 
 /** Rejects with a `ScriptError`. Once `signal` aborts, it never settles. */
 export function recordInWorker(
-  coming: Script | Promise<Script>,
+  worker: Worker,
+  script: Script,
   signal: AbortSignal,
   onFirstFrame?: (footage: Footage) => void,
 ): Promise<Footage> {
-  const worker = createWorker();
   let timer: ReturnType<typeof setTimeout> | undefined;
   const end = () => {
     clearTimeout(timer);
@@ -49,22 +47,6 @@ export function recordInWorker(
       if (data.kind === 'mistake') reject(new ScriptError(data.mistake));
       if (data.kind === 'crashed') stop(data.message);
     });
-    sendScript(worker, coming).catch((error: unknown) => stop(String(error)));
+    sendScript(worker, script).catch((error: unknown) => stop(String(error)));
   }).finally(end);
-}
-
-/** Returns a function like `recordInWorker`, whose first worker loads while its script is still being written. */
-export function prepareRecorder(signal: AbortSignal): (script: Script) => Promise<Footage> {
-  let hand: ((script: Script) => void) | undefined;
-  const first = recordInWorker(new Promise((resolve) => (hand = resolve)), signal);
-  // Whoever hands it a script gets the error.
-  first.catch(() => undefined);
-
-  return (script) => {
-    if (hand === undefined) return recordInWorker(script, signal);
-
-    hand(script);
-    hand = undefined;
-    return first;
-  };
 }

@@ -5,6 +5,7 @@ import { applyCaptions } from '#scripted/stops.ts';
 import { mistakes, ScriptError, type Mistake } from '#scripted/texts.ts';
 import { useSettings } from '../../store/hooks/use-page.ts';
 import { Projector } from './projector.ts';
+import { createWorker } from '../../store/connection/worker-port.ts';
 import { recordInWorker } from './record-in-worker.ts';
 
 export interface Prepared {
@@ -25,7 +26,7 @@ export function useProjector(source: SceneSource | undefined): Prepared {
     const abort = new AbortController();
     const prepare = async () => {
       const script = parseScript(source, language);
-      const footage = await recordInWorker(script, abort.signal, (first) =>
+      const footage = await recordInWorker(createWorker(), script, abort.signal, (first) =>
         setPrepared({ source, projector: new Projector(applyCaptions(first, script)) }),
       );
 
