@@ -2,10 +2,7 @@
 // visit, and after the user has read for a while.
 import type { Browser, Page } from '@playwright/test';
 import { readSavedMs } from '../e2e/helpers/saved-work.ts';
-import { encodeLink } from '#session/links/encode-link.ts';
-import { shopRun } from '#session/run/opening.ts';
-import { startCpuWatch, withPage } from './browser.ts';
-import { watchFrames } from './map.ts';
+import { withPage } from './browser.ts';
 import { type } from './undo-in-page.ts';
 
 /** Real time for the spare worlds to catch up, since the reading is played at high speed. */
@@ -70,14 +67,6 @@ export const measureAfterReading = (): Promise<Record<string, number>> =>
     };
   });
 
-/** Ten minutes at high speed leave the spare worlds behind, and an input makes them catch up. */
-export const measureSpareFrames = (): Promise<Record<string, number>> =>
-  withPage(async (browser, url) => {
-    const page = await applyAndRead(browser, url, 10);
-    await type(page, 'kubectl scale deployment hello --replicas=6', 'hello scaled');
-    return { catchUpFramesPerSecond: (await watchFrames(page, 10_000)).perSecond };
-  });
-
 /** From a click until Activity has this many entries. */
 const timeUntilEntries = (page: Page, button: string, count: number): Promise<number> =>
   page.locator(button).evaluate(async (element: HTMLElement, wanted) => {
@@ -97,50 +86,5 @@ export const measureRedo = (): Promise<Record<string, number>> =>
     return {
       redoItsUndoMs: await timeUntilEntries(page, '[data-undo]', 0),
       redoMs: await timeUntilEntries(page, '[data-redo]:enabled', 1),
-    };
-  });
-
-/** Like a skip, a link reaches its moment before the spare worlds get any time. */
-export const measureUndoAfterSkip = (): Promise<Record<string, number>> =>
-  withPage(async (browser, url) => {
-    const undo = async (momentMs: number, waitMs: number) => {
-      const page = await browser.newPage({
-        viewport: { width: 1440, height: 900 },
-        locale: 'en-US',
-      });
-      page.setDefaultTimeout(300_000);
-      await page.goto(`${url}#run=${encodeLink({ run: shopRun(), momentMs })}`);
-      await page.locator('[data-run="live"]').waitFor({ state: 'attached' });
-
-      const play = page.getByRole('button', { name: 'Play', exact: true });
-      if (await play.isVisible()) await play.click();
-      await page.locator('[data-tab="terminal"]').click();
-      await page.waitForTimeout(waitMs);
-      await type(page, 'kubectl get namespaces', 'kube-public');
-      return timeUntilAnswer(page, () => page.locator('[data-undo]').click());
-    };
-
-    return {
-      skipEarlyUndoMs: await undo(120_000, 10_000),
-      skipUndoMs: await undo(1_800_000, 45_000),
-    };
-  });
-
-/** In percent of one core. */
-export const measureUntouched = (): Promise<Record<string, number>> =>
-  withPage(async (browser, url) => {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
-    const loadAfter = async (waitMs: number) => {
-      await page.waitForTimeout(waitMs);
-
-      const cpuMs = await startCpuWatch(browser, ['renderer', 'GPU']);
-      await page.waitForTimeout(20_000);
-      return (100 * (await cpuMs())) / 20_000;
-    };
-
-    await page.goto(url);
-    return {
-      untouchedEarlyPercent: await loadAfter(150_000),
-      untouchedPercent: await loadAfter(15_000),
     };
   });

@@ -5,9 +5,15 @@ import { chromium, type Browser } from '@playwright/test';
 import type { Run } from '#actions/run.ts';
 import type { Opening } from '#session/run/opening.ts';
 
+/** The checkout whose build the browser opens. To compare two commits, set it to the other one's folder. */
+export const checkout = process.env['BENCH_CHECKOUT'] ?? '.';
+
 export function buildOnce(): void {
-  if (!existsSync('dist/index.html'))
-    execFileSync('npm', ['run', '-s', 'build'], { stdio: ['ignore', 'ignore', 'inherit'] });
+  if (!existsSync(`${checkout}/dist/index.html`))
+    execFileSync('npm', ['run', '-s', 'build'], {
+      cwd: checkout,
+      stdio: ['ignore', 'ignore', 'inherit'],
+    });
 }
 
 export async function launch(): Promise<Browser> {
@@ -63,6 +69,7 @@ export async function startCpuWatch(
 export function serve(): Promise<{ readonly server: ChildProcess; readonly url: string }> {
   return new Promise((resolve, reject) => {
     const server = spawn(process.execPath, ['dist/serve.mjs', '--port', '0'], {
+      cwd: checkout,
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     server.stdout.once('data', (text: Buffer) => {

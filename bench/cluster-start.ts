@@ -2,10 +2,12 @@
 // shown, and one write.
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { PresetName } from '#actions/run.ts';
 import { LiveRun } from '#session/run/live-run.ts';
 import { openCluster } from '#session/run/open-cluster.ts';
 import { newRun, openingMs } from '#session/run/opening.ts';
+import { checkout } from './browser.ts';
 import { heapUsed } from './rollout.ts';
 
 const warmUps = 4;
@@ -40,10 +42,12 @@ function openAndWrite(preset: PresetName): LiveRun {
   return live;
 }
 
-/** Like the page, the package is measured as it was last built. */
-function buildPackageOnce(): void {
-  if (!existsSync('build/node/index.js'))
-    execFileSync(process.execPath, ['scripts/bundle/build-package.mjs']);
+/** The path of one of the package's files. Like the page, it's measured as it was last built. */
+export function builtPackage(file: string): string {
+  const path = resolve(checkout, 'build/node', file);
+  if (!existsSync(path))
+    execFileSync(process.execPath, ['scripts/bundle/build-package.mjs'], { cwd: checkout });
+  return path;
 }
 
 const packageScript = `
@@ -57,11 +61,11 @@ const packageScript = `
 
 /** The best of five new processes. */
 export function measurePackageStart(): Record<string, number> {
-  buildPackageOnce();
+  builtPackage('index.js');
 
   const found = Array.from({ length: 5 }, () => {
     const args = ['--input-type=module', '--eval', packageScript];
-    return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' }));
+    return JSON.parse(execFileSync(process.execPath, args, { cwd: checkout, encoding: 'utf8' }));
   });
 
   return found.sort((a, b) => a.packageStartMs - b.packageStartMs)[0];

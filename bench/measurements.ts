@@ -2,7 +2,6 @@
 import { measureActivity } from './activity.ts';
 import { measureApi } from './api.ts';
 import { measureChecking } from './checking.ts';
-import { measureChunks } from './chunks.ts';
 import { measureClusterStart, measurePackageStart } from './cluster-start.ts';
 import { measureProxy } from './api-proxy.ts';
 import { detailsFigures, measureDetails } from './details.ts';
@@ -17,13 +16,9 @@ import { measureLearn } from './learn.ts';
 import { measureUpload } from './upload.ts';
 import { measureYamlHelp } from './yaml-help.ts';
 import { measureRecovery } from './recovery.ts';
-import {
-  measureAfterReading,
-  measureRedo,
-  measureSpareFrames,
-  measureUndoAfterSkip,
-  measureUntouched,
-} from './after-reading.ts';
+import { measureAfterReading, measureRedo } from './after-reading.ts';
+import { measureFeatures } from './features.ts';
+import { measureLargeConfigMap, measurePendingPods, measureReading } from './large-inputs.ts';
 import { measureFirstApply } from './first-apply.ts';
 import { measureReload } from './reload.ts';
 import { measureRollout } from './rollout.ts';
@@ -174,28 +169,9 @@ export const measurements: readonly Measurement[] = [
       'countdownUndoMs',
       'countdownMegabytes',
       'afterSkipMegabytes',
-      'beforeFaultIdlePercent',
     ],
     isUsual: true,
     measure: measureSkip,
-  },
-  {
-    name: 'skip-undo',
-    what: 'a command and its Undo, 45 seconds after a jump to minute 30, and early',
-    figures: ['skipEarlyUndoMs', 'skipUndoMs'],
-    measure: measureUndoAfterSkip,
-  },
-  {
-    name: 'untouched',
-    what: "a first visit's CPU with software rendering, just before and after three minutes without input",
-    figures: ['untouchedEarlyPercent', 'untouchedPercent'],
-    measure: measureUntouched,
-  },
-  {
-    name: 'spare-frames',
-    what: "The map's frames while the spare worlds catch up on ten minutes",
-    figures: ['catchUpFramesPerSecond'],
-    measure: measureSpareFrames,
   },
   {
     name: 'spare-memory',
@@ -360,12 +336,6 @@ export const measurements: readonly Measurement[] = [
     measure: measureChecking,
   },
   {
-    name: 'chunks',
-    what: 'size of the page: a production build',
-    figures: ['firstChunkGzipKiB', 'workerChunkGzipKiB', 'toolsChunkGzipKiB'],
-    measure: measureChunks,
-  },
-  {
     name: 'start',
     what: 'from opening the built page in Chromium to its first picture, a running cluster, an answered command; `Default`: a link to the same shop on one master',
     figures: startFigures(['Ms', 'CpuMs', 'DefaultMs', 'DefaultCpuMs']),
@@ -407,8 +377,8 @@ export const measurements: readonly Measurement[] = [
   },
   {
     name: 'share',
-    what: 'from a click until Share is open, has its link, has its draft, and shows a cut',
-    figures: ['shareOpenMs', 'shareLinkMs', 'shareDraftMs', 'shareCutMs'],
+    what: 'from a click until Share has its draft, shows a cut, and has its link',
+    figures: ['shareDraftMs', 'shareCutMs', 'shareLinkMs'],
     measure: measureShare,
   },
   {
@@ -449,12 +419,38 @@ export const measurements: readonly Measurement[] = [
   },
   {
     name: 'activity',
-    what: 'a key in the editor, and Apply until its first dot, with one entry in Activity and with 1,000',
-    figures: [1, 1000].flatMap((count) => [
+    what: 'with one entry in Activity and with 500: opening the link, a key in the editor, and Apply until its first dot',
+    figures: [1, 500].flatMap((count) => [
+      `open${count}EntriesCpuMs`,
+      `open${count}EntriesMegabytes`,
       `keyWith${count}EntriesMs`,
       `applyWith${count}EntriesMs`,
     ]),
     measure: measureActivity,
+  },
+  {
+    name: 'configmap',
+    what: 'pasting and applying a ConfigMap of 200 kB in Chromium: CPU time, and the growth of the heap',
+    figures: ['configMapCpuMs', 'configMapMegabytes'],
+    measure: measureLargeConfigMap,
+  },
+  {
+    name: 'pending',
+    what: '1,000 replicas on three workers in Chromium, until all exist',
+    figures: ['pendingCpuMs', 'pendingFramesPerSecond', 'pendingLongestTaskMs'],
+    measure: measurePendingPods,
+  },
+  {
+    name: 'reading',
+    what: 'the CPU of a page that is only being read, with software rendering',
+    figures: ['readingPercent'],
+    measure: measureReading,
+  },
+  {
+    name: 'features',
+    what: 'the main features of the page, an embed, the package and the CLI, with 5 and 50 Deployments',
+    figures: ['pageLink5Ms', 'pageLink50Ms'],
+    measure: measureFeatures,
   },
   {
     name: 'details',

@@ -1,6 +1,6 @@
 // Measures the skip to an eviction in the built page, and what running ahead costs meanwhile.
 import type { Browser, Page } from '@playwright/test';
-import { startCpuWatch, withPage } from './browser.ts';
+import { withPage } from './browser.ts';
 import { watchFrames } from './map.ts';
 
 const readingMs = 10_000;
@@ -101,12 +101,6 @@ export const measureSkip = (): Promise<Record<string, number>> =>
     await page.close();
 
     const other = await openAndApply(browser, url);
-    await other.waitForTimeout(readingMs);
-
-    const cpuMs = await startCpuWatch(browser);
-    await other.waitForTimeout(readingMs);
-
-    const beforeFaultIdlePercent = (100 * (await cpuMs())) / readingMs;
     await loseWorker(other);
 
     const countdownMegabytes = await readMegabytes(browser);
@@ -117,6 +111,5 @@ export const measureSkip = (): Promise<Record<string, number>> =>
       countdownUndoMs: await timeUndo(other),
       countdownMegabytes,
       afterSkipMegabytes,
-      beforeFaultIdlePercent,
     };
   });

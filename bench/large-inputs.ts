@@ -1,0 +1,77 @@
+// Measures the page under large inputs, and while it's only being read. CPU time and the heap say
+// more than wall time here, because the page plays at its own pace.
+import type { Browser, Page } from '@playwright/test';
+import { startCpuWatch, withPage } from './browser.ts';
+import { watchFrames } from './map.ts';
+import { open } from './page.ts';
+import { readMegabytes } from './skip.ts';
+import { type } from './undo-in-page.ts';
+
+type Figures = Record<string, number>;
+
+/** Long enough for the downloads and the spare world that follow a start or an input. */
+const settleMs = 6000;
+
+async function openEmpty(browser: Browser, url: string, tab: string): Promise<Page> {
+  const page = await open(browser, `${url}?preset=default`, 1);
+  await page.locator(tab).click();
+  await page.waitForTimeout(settleMs);
+  return page;
+}
+
+/** The editor has loaded before the first reading of the heap. */
+export const measureLargeConfigMap = (): Promise<Figures> =>
+  withPage(async (browser, url) => {
+    const page = await openEmpty(browser, url, '[data-editor]');
+    const lines = Array.from({ length: 4000 }, (_, at) => `    setting.${at}=`.padEnd(49, 'x'));
+    const head = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: big\ndata:\n  app.conf: |';
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.evaluate((text) => navigator.clipboard.writeText(text), [head, ...lines].join('\n'));
+    await page.locator('[data-editor="monaco"]').click();
+
+    const before = await readMegabytes(browser);
+    const cpuMs = await startCpuWatch(browser);
+    for (const key of ['A', 'V', 'Enter']) await page.keyboard.press(`Control+${key}`);
+    await page.locator('[data-entry]', { hasText: 'ConfigMap big' }).waitFor();
+    await page.waitForTimeout(settleMs);
+    return {
+      configMapCpuMs: await cpuMs(),
+      configMapMegabytes: (await readMegabytes(browser)) - before,
+    };
+  });
+
+/** The controller takes 50 seconds to create them, and three workers have room for a third. */
+export const measurePendingPods = (): Promise<Figures> =>
+  withPage(async (browser, url) => {
+    const page = await openEmpty(browser, url, '[data-tab="terminal"]');
+    const cpuMs = await startCpuWatch(browser);
+    await type(page, 'kubectl create deployment web --image=nginx --replicas=1000', 'web created');
+    await page.waitForTimeout(40_000);
+
+    const { perSecond, longestTaskMs } = await watchFrames(page, 5000);
+    const wait = `kubectl wait deployment/web --for=jsonpath='{.status.replicas}'=1000 --timeout=5m`;
+    page.setDefaultTimeout(300_000);
+    await type(page, wait, 'condition met');
+    return {
+      pendingCpuMs: await cpuMs(),
+      pendingFramesPerSecond: perSecond,
+      pendingLongestTaskMs: longestTaskMs,
+    };
+  });
+
+/** After the first Apply, in percent of one core. It includes the software that stands in for a GPU. */
+export const measureReading = (): Promise<Figures> =>
+  withPage(async (browser, url) => {
+    const readingMs = 15_000;
+    const page = await open(browser, url, 1);
+    await page.locator('[data-choice="apply"]').click();
+    await page.locator('[data-conclusion]').waitFor({ timeout: 120_000 });
+    await page.waitForTimeout(settleMs);
+
+    const cpuMs = await startCpuWatch(browser, ['renderer', 'GPU']);
+    await page.waitForTimeout(readingMs);
+
+    const readingPercent = (100 * (await cpuMs())) / readingMs;
+    await page.locator('[data-dot]').first().waitFor({ state: 'attached' });
+    return { readingPercent };
+  });
