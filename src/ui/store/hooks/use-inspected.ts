@@ -21,7 +21,9 @@ export class Inspected {
   add(data: unknown): () => void {
     const part = { data };
     this.parts.add(part);
-    return () => void this.parts.delete(part);
+    return () => {
+      this.parts.delete(part);
+    };
   }
 }
 
