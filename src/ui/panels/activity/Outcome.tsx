@@ -45,6 +45,8 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
   const isNewest = useActivity(({ entries }) => entries.at(-1) === entry);
   const hidesProblems = useHidesProblems();
   const { workloads = [], isOlder = false } = told ?? {};
+  // A verdict says where the requests stopped, and why.
+  const hasVerdict = entry.isFault && workloads.some(({ kind }) => kind !== 'short');
   const sentence = told?.sentence ?? placeholderOf(entry, awaitsPlay);
   const awaitsChapters = isAheadOfMap && entry.line !== '' && !entry.isFault;
   // The remaining questions follow an answer to its own entry.
@@ -55,7 +57,7 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
     <>
       {!isPast && !isCostAhead && (
         <div className={css.costs}>
-          <Costs entry={entry} hasPlaces={!hidesProblems} />
+          <Costs entry={entry} hasPlaces={!hidesProblems && !hasVerdict} />
         </div>
       )}
       {isOfApply && <Questions entry={entry} />}
