@@ -9,7 +9,7 @@ import type { KernelEvent, MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { CredentialReport } from '#programs/control-plane/kube-apiserver/events.ts';
 import type { EvictionReport, FolderReport, PreStopReport } from '#programs/node/kubelet/events.ts';
 import { Application, isSystemNamespace } from './model/application.ts';
-import { Catalogs, refOf } from './model/catalog.ts';
+import { Catalogs, dataAt, refOf } from './model/catalog.ts';
 import { Observations } from './model/observations.ts';
 import { Infrastructure } from './model/infrastructure.ts';
 import { ReducerContext } from './record/reducer-context.ts';
@@ -528,7 +528,7 @@ export class Scene {
     const { epochMs } = this.context;
     return new Application(
       this.catalogs.at(atMs),
-      this.observations.at(atMs),
+      { ...this.observations.at(atMs), dataAt: (source, time) => dataAt(this.keys, source, time) },
       epochMs + atMs,
       this.infrastructureAt(atMs),
     );

@@ -1,13 +1,16 @@
 // Where one input stands at one moment. It covers only what the input changed, and what its work waits
 // for. The badge, the outcome, a story's end and a figure's last caption are four wordings of it.
+// `fault-standing.ts` adds what a fault has broken.
 import { isReady } from '#api/core/pod-state.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { sameJson } from '#lib/equality.ts';
 import { memoizeByIdentity } from '#lib/memoize.ts';
+import { valueAt } from '#lib/value-at.ts';
 import { isAlive, isLasting, wantedOf, type Workload } from '../model/application.ts';
 import { budgetsOf } from '../model/apps/cards.ts';
 import { parseRef, refOf, type Ref } from '../model/catalog.ts';
 import { isUsersPod } from '../model/closeups/match/nodes.ts';
+import { templateFields } from '../model/relations.ts';
 import type { Snapshot } from '../model/snapshot.ts';
 import { isRollingOut, keepsDesiredState } from './attribution/work.ts';
 import { findProblems } from './diagnosis/find-problems.ts';
@@ -22,6 +25,8 @@ import { findBlockers, findRequestBlocker } from './find-blockers.ts';
 export interface StoredObject {
   readonly object: ApiObject;
   readonly isGone: boolean;
+  /** The input only labeled or annotated it, so how it's doing is no result of that input. */
+  readonly isMerelyLabeled?: boolean;
 }
 
 /** An input's recording, or the part of it that a story has told. */
@@ -34,6 +39,25 @@ const symptomsOfTraffic = ['requests-fail', 'overloaded'];
 
 const settledProblemsIn = memoizeByIdentity((now: Snapshot) => findProblems(now.application()));
 
+/** Whether a command changed only metadata, and nothing followed. Applying a file asks for all of it. */
+function onlyLabels(effects: readonly Effect[]): boolean {
+  const writes = effectsOf(effects, 'write');
+  const own = writes.filter(({ actor }) => actor === 'user');
+  const keepsStatus = ({ data: { before, object } }: Effect<'write'>) =>
+    sameJson(valueAt(before, ['status']), valueAt(object, ['status']));
+
+  return (
+    own.length > 0 &&
+    own.every(keepsStatus) &&
+    writes.every(({ data }) => keepsDesiredState(data)) &&
+    effectsOf(effects, 'kubectl.loaded').length === 0
+  );
+}
+
+/** The kinds whose state says whether an app works. A Namespace's, by contrast, depends on its labels. */
+const hasHealth = ({ kind }: ApiObject): boolean =>
+  kind === 'Node' || kind === 'Service' || Object.hasOwn(templateFields, kind);
+
 /** What the user wrote, and the nodes and workloads that changed because of the input. */
 function findObjects(effects: readonly Effect[], end: Snapshot): ReadonlyMap<Ref, StoredObject> {
   const writes = effectsOf(effects, 'write').filter((write) => !isHelmRecord(write));
@@ -42,6 +66,7 @@ function findObjects(effects: readonly Effect[], end: Snapshot): ReadonlyMap<Ref
     writes.flatMap(({ object, data }) => (data.action === 'delete' || data.isGone ? object : [])),
   );
   const own = writes.filter(({ actor }) => actor === 'user');
+  const isLabel = onlyLabels(effects);
 
   for (const { object: ref = '', workload, pod, data } of own) {
     const versions = end.versionsOf<ApiObject>(data.key);
@@ -51,8 +76,11 @@ function findObjects(effects: readonly Effect[], end: Snapshot): ReadonlyMap<Ref
     // If another input has replaced a pod, its workload stands for it.
     const isReplaced =
       isGone && pod !== undefined && isUsersPod(pod) && workload !== ref && !deleted.has(ref);
-    if (!isReplaced) objects.set(ref, { object, isGone });
+    const isMerelyLabeled = isLabel && !isGone && hasHealth(object);
+    if (!isReplaced) objects.set(ref, { object, isGone, isMerelyLabeled });
   }
+
+  if (isLabel) return objects;
 
   // A kubelet also updates its Node when it has pulled an image, which is no result of a rollout.
   const isNodeNews = (write: Effect<'write'>) => {
@@ -115,6 +143,7 @@ export class Standing {
       .workloads.filter(
         ({ ref, object }) => this.objects.has(ref) && !object.metadata.deletionTimestamp,
       )
+      .filter(({ ref }) => !this.objects.get(ref)?.isMerelyLabeled)
       .filter((each) => isLasting(each) || wantedOf(each) === 0);
   }
 
@@ -203,7 +232,7 @@ export class Standing {
 
   /**
    * A problem from before the input isn't its result if it's only a warning, unless it lies in a field of
-   * what the user wrote. After a change to mere labels, nor is any problem that lies in no field.
+   * what the user wrote. After a change to mere labels, nor is any other.
    */
   private isLeftOver(problem: Problem): boolean {
     const own = effectsOf(this.effects, 'write').filter(({ actor }) => actor === 'user');
@@ -214,7 +243,7 @@ export class Standing {
       problem.level === 'warning'
         ? isInField && problemsOf([problem], written).length > 0
         : isInField || !isBystander;
-    if (isSuspect) return false;
+    if (isSuspect && !onlyLabels(this.effects)) return false;
 
     const before = this.now.at(this.input.root.atMs - 0.001).application();
     return findProblems(before, 0).some(({ sentence }) => sameJson(sentence, problem.sentence));

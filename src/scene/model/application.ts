@@ -18,7 +18,7 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { parseTime } from '#lib/time.ts';
 import { parseAddress } from '#wire/address.ts';
 import { Infrastructure } from './infrastructure.ts';
-import { parseRef, refOf, type Catalog, type Entry } from './catalog.ts';
+import { parseRef, refOf, type Catalog, type Entry, type Ref } from './catalog.ts';
 import type { Observed } from './observations.ts';
 import { referencesOf, templateFields, type Field } from './relations.ts';
 import type { DaemonSet, Deployment } from '#api/generated/apps-v1.ts';
@@ -195,6 +195,16 @@ export class Application {
       owner.kind === 'Pod' ? [owner as Entry<Pod>] : this.catalog.ownedBy(owner).flatMap(podsUnder);
     const pods = podsUnder(entry).sort((a, b) => createdMs(a) - createdMs(b));
     return [{ ...entry, labels: metadata?.labels ?? {}, spec, template, pods }];
+  }
+
+  /** Also for a ReplicaSet, a Job or a pod that belongs to one of `workloads`. */
+  asWorkload(ref: Ref): Workload | undefined {
+    const entry = this.catalog.find(ref);
+    const template = entry && templateFields[entry.kind];
+    if (entry === undefined || template === undefined) return undefined;
+
+    const listed = this.workloadsIn(entry.namespace).find((each) => each.ref === ref);
+    return listed ?? this.readWorkload(entry, template)[0];
   }
 
   workloadsIn(namespace: string): readonly Workload[] {

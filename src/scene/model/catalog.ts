@@ -1,4 +1,5 @@
 // The stored objects of one moment, indexed for the application's picture and its problems.
+import type { ConfigMap } from '#api/generated/core-v1.ts';
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '#api/generated/apps-v1.ts';
 import type { HorizontalPodAutoscaler } from '#api/generated/autoscaling-v2.ts';
 import type { CronJob, Job } from '#api/generated/batch-v1.ts';
@@ -246,4 +247,14 @@ export class Catalogs {
     if (this.recent.size > maxCatalogs) this.recent.delete(oldest);
     return catalog;
   }
+}
+
+/** The `data` of a ConfigMap or Secret at a virtual time. Undefined for any other kind. */
+export function dataAt(keys: KeyStore, source: Ref, atMs: number) {
+  const { kind, namespace, name } = parseRef(source);
+  if (kind !== 'ConfigMap' && kind !== 'Secret') return undefined;
+
+  const stored = keys.at(`/registry/${kind.toLowerCase()}s/${namespace}/${name}`, atMs);
+  const { metadata, data = {} } = (stored ?? {}) as Partial<ConfigMap>;
+  return metadata && data;
 }

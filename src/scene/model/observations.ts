@@ -188,6 +188,8 @@ export interface Observed {
   /** The visitors' requests that were lost in the last `withinMs`, most frequent first. */
   lostRequests(withinMs: number): readonly LostRequests[];
   readonly components: ComponentFacts;
+  /** The `data` that a ConfigMap or Secret had at an earlier virtual time, if that is known. */
+  dataAt?(source: Ref, atMs: number): Readonly<Record<string, string>> | undefined;
 }
 /** The observations for a cluster without a trace, such as a real one. */
 export const nothingObserved: Observed = {

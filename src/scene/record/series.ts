@@ -1,6 +1,9 @@
 // A value that changes over a run, stored as the moments at which it changed.
 import { sameData } from './diff.ts';
 
+/** Shows the scene just before an event. Virtual times have a resolution of microseconds. */
+export const justBeforeMs = 0.0001;
+
 /** The value from this virtual time until the next change. Undefined while its subject doesn't exist. */
 export interface Change<T> {
   readonly atMs: number;

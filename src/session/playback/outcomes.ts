@@ -5,12 +5,13 @@ import { sameData } from '#scene/record/diff.ts';
 import type { LoggedFault } from '#scene/record/fault-log.ts';
 import { shortList } from '#scene/record/names.ts';
 import type { SceneDiff } from '#scene/record/records.ts';
-import type { Mechanism, MechanismCloseUps } from '#scene/tell/outcomes/mechanism.ts';
+import type { Mechanism } from '#scene/judge/mechanism.ts';
+import type { MechanismCloseUps } from '#scene/tell/outcomes/mechanism-close-ups.ts';
 import outcomeCode from '#scene/outcome.deferred.ts';
 import type { Scene } from '#scene/scene.ts';
 import { changesOf, findCrash } from '#scene/judge/effects/effect.ts';
-import { justBeforeMs } from '#scene/tell/story/hops.ts';
 import { entryRootOf } from '#scene/draw/timeline/costs.ts';
+import { justBeforeMs } from '#scene/record/series.ts';
 import type { Snapshot } from '#scene/model/snapshot.ts';
 import type { Entry, Outcome } from '../protocol.ts';
 import type { Told } from '#scene/tell/outcomes/badge.ts';
@@ -39,13 +40,6 @@ export interface ShownMoment {
   readonly diff: SceneDiff;
   /** The real time while the cluster plays. Without it, no later frame may come, so this one can't wait. */
   readonly realMs: number | undefined;
-}
-
-/** An entry that lost requests is never green. */
-function withCost(badge: Result | undefined, { costs = [] }: Entry): Result | undefined {
-  const hasLost = costs.some(({ failed, isMeanwhile }) => failed > 0 && !isMeanwhile);
-  const isHarmless = badge?.tone === 'good' || badge?.tone === 'neutral';
-  return hasLost && isHarmless ? { ...badge, tone: 'costly' } : badge;
 }
 
 export class Outcomes {
@@ -109,7 +103,7 @@ export class Outcomes {
     if (story === undefined || recording === undefined || atMs < scene.store.oldestMs)
       return undefined;
 
-    const { commandOutcome, faultOutcome, describeVerdict } = outcomeCode();
+    const { commandOutcome, faultOutcome, describeVerdict, standingOfFault } = outcomeCode();
     const { faults } = this.subjectOf(root, now);
     if (faults.length === 0) {
       const { standingOf, judgeLostData } = outcomeCode();
@@ -129,7 +123,10 @@ export class Outcomes {
       .judgeApps({ nodes: mechanism.workers, period, before, now }, scene)
       .map((each) => describeVerdict(before.application(), each));
 
-    return { workloads, sentence: faultOutcome({ faults, mechanism, before, now }) };
+    return {
+      workloads,
+      sentence: faultOutcome(standingOfFault({ faults, mechanism }, now), before),
+    };
   }
 
   /** Describing every entry is slow, so this looks again only when such a database has changed. */
@@ -164,7 +161,7 @@ export class Outcomes {
     return Object.fromEntries(
       entries.map((entry, at) => [
         entry.root,
-        withCost(this.badgeOf(entry, now, at < latest), entry),
+        outcomeCode().withCost(this.badgeOf(entry, now, at < latest), entry.costs),
       ]),
     );
   }
@@ -176,7 +173,7 @@ export class Outcomes {
 
   /** Undefined for an input with nothing to report, such as a read. It `isHistory` once a later one has changed something. */
   badgeOf(entry: Told & Pick<Entry, 'root'>, now: Snapshot, isHistory = false): Result | undefined {
-    const { commandBadge, faultBadge, repairBadge } = outcomeCode();
+    const { commandBadge, faultBadge, repairBadge, standingOfFault } = outcomeCode();
     const { effects, store } = this.scene;
     const recording = effects.get(entry.root);
     if (recording === undefined) return entry.end?.failure && entry.end.result;
@@ -185,10 +182,8 @@ export class Outcomes {
     if (faults.length === 0) return commandBadge(recording, entry, now, isHistory);
     if (isHistory || faults.some(({ fromMs }) => fromMs < store.oldestMs)) return undefined;
 
-    const mechanism = this.mechanismOf(faults, now);
-    return repaired
-      ? repairBadge(repaired, mechanism, entry, now)
-      : faultBadge(faults, mechanism, entry, now);
+    const standing = standingOfFault({ faults, mechanism: this.mechanismOf(faults, now) }, now);
+    return repaired ? repairBadge(standing, repaired, entry) : faultBadge(standing, entry);
   }
 
   /** The faults that an entry is about, and for a repair, those that it ended. A mere command has none. */

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { markAutomatic } from '#actions/automatic-line.ts';
 import type { Command } from '#actions/command.ts';
-import { leaderOf } from '#scene/tell/story/leaders.ts';
+import { leaderOf } from '#scene/model/leaders.ts';
 import { exampleManifest } from '#test/testing/applications.ts';
 import { openCluster } from '../run/open-cluster.ts';
 import { newRun } from '../run/opening.ts';

@@ -6,7 +6,7 @@ import type { PresetName } from '#actions/run.ts';
 import { computeGaps } from '../../record/gaps.ts';
 import { forecastLoss } from './impact.ts';
 import type { NodeRecord, PodRecord } from '../../record/records.ts';
-import { leaderOf } from '../../tell/story/leaders.ts';
+import { leaderOf } from '../../model/leaders.ts';
 import { parseAction } from '../../tell/story/testing/play.ts';
 import { say } from '../../tell/story/testing/words.ts';
 

@@ -12,7 +12,7 @@ import type { PodRecord } from '../../record/records.ts';
 import { podRecord } from '../../record/reducers/pods.ts';
 import { hasEnded, isAlive, isLasting, isReady, wantedOf } from '../application.ts';
 import type { Application, Workload } from '../application.ts';
-import type { Entry } from '../catalog.ts';
+import type { Entry, Ref } from '../catalog.ts';
 import { factsOf, type PodCounts } from './facts.ts';
 import { podVerdict } from './verdicts.ts';
 
@@ -42,6 +42,8 @@ export interface WorkloadState extends PodCounts {
   readonly settled: number;
   /** While Ready pods of an older version remain: the new version's, out of those that it will have. */
   readonly rollout?: { readonly ready: number; readonly wanted: number } | undefined;
+  /** Kubernetes has done what was asked: its pods are Ready and current, or it has succeeded. */
+  readonly isSettled: boolean;
   /** It should have a serving pod, and has none. A Job never lacks one. */
   readonly isUnserved: boolean;
   /** Whether it's a pod without an owner. */
@@ -174,13 +176,16 @@ function judge(app: Application, workload: Workload): WorkloadState {
   const isFailing = pods.some(
     (pod) => (kind === 'Pod' || !hasEnded(pod)) && podVerdict(recordOf(app, pod)) === 'failing',
   );
+  const progress =
+    progressOfTask(workload, isFailing) ??
+    progressOfReplicas(app, workload, counts.serving, isFailing);
 
   return {
     name,
     wanted,
     ...counts,
-    ...(progressOfTask(workload, isFailing) ??
-      progressOfReplicas(app, workload, counts.serving, isFailing)),
+    ...progress,
+    isSettled: ['ready', 'impaired', 'stopped', 'done'].includes(progress.health),
     isUnserved: isLasting(workload) && wanted > 0 && counts.serving === 0,
     isPod: kind === 'Pod',
     hasUnready: pods.some((pod) => isAlive(pod) && !isReady(pod)),
@@ -196,6 +201,12 @@ export function workloadState(app: Application, workload: Workload): WorkloadSta
   const state = states.get(workload) ?? judge(app, workload);
   states.set(workload, state);
   return state;
+}
+
+/** The state of any object with a pod template, also if it's part of a workload, as a ReplicaSet or a pod may be. */
+export function stateOfOwner(app: Application, ref: Ref): WorkloadState | undefined {
+  const workload = app.asWorkload(ref);
+  return workload && workloadState(app, workload);
 }
 
 /** The pods of a workload's current version. */

@@ -1,11 +1,10 @@
-// An entry's badge: its outcome in about three words. Like the outcome, it's computed from the shown
-// moment's facts, so a later fault or repair needs no code that corrects it.
+// An entry's badge: its standing in about three words, and its tone, which is its color. It's computed
+// for the shown moment, so a later fault or repair needs no code that corrects it.
 import { defineTexts, verbatim } from '#text/text.ts';
-import { findEmptyEtcd } from '../../judge/diagnosis/cluster-rules/etcd-started-empty.ts';
-import { factsOf } from '../../model/facts/facts.ts';
+import type { FaultStanding } from '../../judge/fault-standing.ts';
 import { totalsOf } from '../../model/facts/workload.ts';
 import { workloadState } from '../../model/facts/workload-state.ts';
-import { isActiveAt, type LoggedFault } from '../../record/fault-log.ts';
+import type { LoggedFault } from '../../record/fault-log.ts';
 import { shortList, shortMachine } from '../../record/names.ts';
 import type { Chapter } from '../story/chapters.ts';
 import { standingOf, type Standing } from '../../judge/standing.ts';
@@ -14,9 +13,6 @@ import { waitingResult } from '../story/result.ts';
 import { statusesOf } from '../story/status.ts';
 import type { Result, Story } from '../story/story.ts';
 import type { Snapshot } from '../../model/snapshot.ts';
-import type { Mechanism } from './mechanism.ts';
-import { sameJson } from '#lib/equality.ts';
-import type { Outage } from '../../model/infrastructure.ts';
 
 const texts = defineTexts('badge', {
   deleted: 'Deleted',
@@ -26,19 +22,34 @@ const texts = defineTexts('badge', {
   budget: 'Waiting for a budget',
   tookOver: '{{machine}} took over',
   leads: '{{machine}} leads etcd',
-  quorumLost: 'Quorum lost',
-  quorumKept: 'etcd has a quorum',
   quorumBack: 'Quorum restored',
-  down: 'Control plane down',
   restored: 'Control plane back',
-  dataLost: 'All objects lost',
-  outOfDate: 'Rejected a certificate',
-  unnoticed: 'Not noticed yet',
-  active: 'Still in effect',
   poweredOn: 'Powered on',
+});
+
+const faultTexts = defineTexts('badge.fault', {
+  'objects-lost': 'All objects lost',
   restarted: 'Restarted',
   ended: 'Fault ended',
+  'no-quorum': 'Quorum lost',
+  'control-plane-down': 'Control plane down',
+  unnoticed: 'Not noticed yet',
+  'certificate-rejected': 'Rejected a certificate',
+  'quorum-kept': 'etcd has a quorum',
+  active: 'Still in effect',
 });
+
+const faultTones: Readonly<Record<keyof typeof faultTexts, Result['tone']>> = {
+  'objects-lost': 'bad',
+  restarted: 'neutral',
+  ended: 'neutral',
+  'no-quorum': 'bad',
+  'control-plane-down': 'bad',
+  unnoticed: 'waiting',
+  'certificate-rejected': 'bad',
+  'quorum-kept': 'good',
+  active: 'neutral',
+};
 
 /** What an input's story has told. An entry keeps this, so that it needn't be narrated again. */
 export interface Told {
@@ -123,81 +134,41 @@ const nodesBadge = (nodes: readonly string[], status: 'Ready' | 'NotReady'): Res
 const hasChapter = ({ chapters = [] }: Told, kind: string): boolean =>
   chapters.some((each) => each.kind === kind);
 
-/** The faults' own machines, and the nodes whose way to the API they block, as a dead load balancer does. */
-function findAffected(faults: readonly LoggedFault[], now: Snapshot): readonly string[] {
-  const own = faults.map(({ machine }) => machine);
-  const isOwn = ({ rule, machines }: Outage) =>
-    rule
-      ? faults.some((fault) => sameJson(fault.rule, rule))
-      : machines.some((each) => own.includes(each));
-  const blocked = now
-    .records('node')
-    .filter(({ name }) => factsOf(now).obstaclesToApi(name).some(isOwn));
+/** A takeover or an election is named only once a chapter has told it. */
+export function faultBadge({ state }: FaultStanding, told: Told): Result {
+  if (state.name === 'nodes-lost') return nodesBadge(state.nodes, 'NotReady');
+  if (state.name === 'pressure') return { tone: 'bad', label: verbatim(state.pressure) };
 
-  return [...own, ...blocked.map(({ name }) => name)];
-}
-
-/** The worst thing that is true of what these faults broke. */
-export function faultBadge(
-  faults: readonly LoggedFault[],
-  { hitsEtcd, lease, workers }: Mechanism,
-  told: Told,
-  now: Snapshot,
-): Result {
-  const facts = factsOf(now);
-  const { etcd } = facts;
-  const active = faults.filter((fault) => isActiveAt(fault, now.atMs));
-  if (hitsEtcd && findEmptyEtcd(now.application())) return { tone: 'bad', label: texts.dataLost() };
-
-  if (active.length === 0) {
-    const isRestart = faults.every(
-      ({ kind, input, repair }) => kind === 'stopped' || repair === input,
-    );
-
-    return { tone: 'neutral', label: isRestart ? texts.restarted() : texts.ended() };
-  }
-
-  if (hitsEtcd && etcd.state === 'no-majority')
-    return { tone: 'bad', label: etcd.needed > 1 ? texts.quorumLost() : texts.down() };
-
-  // That a lost master's own Node turns NotReady says nothing about how the others cope.
-  const suspects = workers.length > 0 || hitsEtcd ? workers : findAffected(active, now);
-  const nodes = now.records('node').filter(({ name }) => suspects.includes(name));
-  const lost = nodes.filter(({ ready }) => ready !== 'True').map(({ name }) => name);
-  const pressure = nodes.find((node) => node.pressure)?.pressure;
-  if (lost.length > 0) return nodesBadge(lost, 'NotReady');
-  if (workers.length > 0 && nodes.length > 0) return { tone: 'waiting', label: texts.unnoticed() };
-  if (pressure) return { tone: 'bad', label: verbatim(pressure) };
-  if (active.some(({ struckMs = Infinity }) => struckMs <= now.atMs))
-    return { tone: 'bad', label: texts.outOfDate() };
-
-  const successor = lease && hasChapter(told, 'takeover') && facts.activeInstance(lease);
-  if (successor)
+  const { successor, leader } = 'leader' in state ? state : {};
+  if (successor && hasChapter(told, 'takeover'))
     return { tone: 'good', label: texts.tookOver({ machine: shortMachine(successor) }) };
-  if (hasChapter(told, 'vote') && etcd.state === 'led')
-    return { tone: 'good', label: texts.leads({ machine: shortMachine(etcd.leader) }) };
+  if (leader && hasChapter(told, 'vote'))
+    return { tone: 'good', label: texts.leads({ machine: shortMachine(leader) }) };
 
-  return hitsEtcd
-    ? { tone: 'good', label: texts.quorumKept() }
-    : { tone: 'neutral', label: texts.active() };
+  return { tone: faultTones[state.name], label: faultTexts[state.name]() };
 }
 
-/** Another fault may keep things down. Then this says only what was done. */
+/** If nothing has come back, this says only what was done. */
 export function repairBadge(
-  faults: readonly LoggedFault[],
-  { workers }: Mechanism,
+  standing: FaultStanding,
+  repaired: readonly LoggedFault[],
   told: Told,
-  now: Snapshot,
 ): Result {
-  const facts = factsOf(now);
-  if (hasChapter(told, 'quorum') && facts.storesWrites)
-    return { tone: 'good', label: facts.etcd.needed > 1 ? texts.quorumBack() : texts.restored() };
+  const { storesWrites, hasSeveralMembers, readyNodes, isPoweredOn } =
+    standing.recoveryFrom(repaired);
+  if (storesWrites && hasChapter(told, 'quorum'))
+    return { tone: 'good', label: hasSeveralMembers ? texts.quorumBack() : texts.restored() };
+  if (readyNodes.length > 0) return nodesBadge(readyNodes, 'Ready');
 
-  const powered = faults.filter(({ kind }) => kind === 'power').map(({ machine }) => machine);
-  const nodes = powered.length > 0 ? powered : workers;
-  const isBack = (name: string) =>
-    facts.node(name).isReporting && facts.node(name).reported === 'True';
-  if (nodes.length > 0 && nodes.every(isBack)) return nodesBadge(nodes, 'Ready');
+  return { tone: 'neutral', label: isPoweredOn ? texts.poweredOn() : faultTexts.ended() };
+}
 
-  return { tone: 'neutral', label: powered.length > 0 ? texts.poweredOn() : texts.ended() };
+/** An entry that lost requests is never green. */
+export function withCost(
+  badge: Result | undefined,
+  costs: readonly { readonly failed: number; readonly isMeanwhile?: true }[] = [],
+): Result | undefined {
+  const hasLost = costs.some(({ failed, isMeanwhile }) => failed > 0 && !isMeanwhile);
+  const isHarmless = badge?.tone === 'good' || badge?.tone === 'neutral';
+  return hasLost && isHarmless ? { ...badge, tone: 'costly' } : badge;
 }

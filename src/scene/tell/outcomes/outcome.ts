@@ -1,17 +1,14 @@
-// An entry's outcome: where things stand at the shown moment. The entry only says what to ask about.
-// Answers come from that moment's facts, because a story's steps are history. Only a rejection is
-// quoted from its step.
+// An entry's outcome: its standing at the shown moment, in a sentence or two. A story's steps are
+// history, so only a rejection is quoted from its step.
 import { joinSentences } from '#text/formats.ts';
 import { defineTexts, type Sentence } from '#text/text.ts';
-import { isUnreachable } from '../../model/facts/verdicts.ts';
 import { type WorkloadState, workloadState } from '../../model/facts/workload-state.ts';
-import { visitedApps } from '../../judge/diagnosis/visitors.ts';
+import type { FaultStanding } from '../../judge/fault-standing.ts';
 import { shortList, shortMachine, shortPod } from '../../record/names.ts';
 import { describeComponents, describeEtcd } from '../../model/facts/control-plane.ts';
 import { factsOf } from '../../model/facts/facts.ts';
-import { describeNodes, stateOfNode } from '../../model/facts/node.ts';
+import { describeNodes } from '../../model/facts/node.ts';
 import { describeApp, describeWorkloads } from '../../model/facts/workload.ts';
-import { isActiveAt, type LoggedFault } from '../../record/fault-log.ts';
 import { effectsOf, type Recording } from '../../judge/effects/effect.ts';
 import { describeObstacle } from '../story/explainers/blocked.ts';
 import { describeFault } from '../story/explainers/fault-kinds.ts';
@@ -20,7 +17,6 @@ import { statusesOf, statusHeading } from '../story/status.ts';
 import { type Story, wasBlocked } from '../story/story.ts';
 import { describeOutages } from '../../model/infrastructure.ts';
 import type { Snapshot } from '../../model/snapshot.ts';
-import type { Mechanism } from './mechanism.ts';
 
 const texts = defineTexts('outcome', {
   outside: "Kubernetes doesn't manage this machine, and can't repair it.",
@@ -49,8 +45,7 @@ function describeStandstill(now: Snapshot): Sentence | undefined {
 }
 
 /** A fault that silences no node, and costs the control plane no member and no leader. */
-function describeOther(faults: readonly LoggedFault[], now: Snapshot): Parts {
-  const fault = faults.find((each) => isActiveAt(each, now.atMs));
+function describeOther({ active: [fault], now }: FaultStanding): Parts {
   if (fault === undefined) return [texts.over(), describeStandstill(now)];
 
   const { kind, machine, name = '', rule } = fault;
@@ -72,71 +67,49 @@ function describeOther(faults: readonly LoggedFault[], now: Snapshot): Parts {
   ];
 }
 
-export interface FaultSources {
-  /** Those that the entry began, or those that it ended. */
-  readonly faults: readonly LoggedFault[];
-  readonly mechanism: Mechanism;
-  /** Just before those faults, and the shown moment. */
-  readonly before: Snapshot;
-  readonly now: Snapshot;
+function describeControlPlane(standing: FaultStanding, before: Snapshot): Sentence | undefined {
+  const { active, machines, mechanism, now } = standing;
+  const facts = factsOf(now);
+  // After the repair, it's no news that others have taken over.
+  const since = active.length > 0 ? factsOf(before) : facts;
+  const components = describeComponents(facts, since);
+  // A chapter has told the election. Once that is over, what Kubernetes waits for is the Lease.
+  const isEtcdNews =
+    facts.etcd.state === 'no-majority' ||
+    (mechanism.hitsEtcd && facts.etcd.size > 1 && components?.name !== 'changing');
+  const booting = describeNodes(facts, machines).find(({ name }) => name === 'booting');
+
+  return join([
+    booting?.sentence,
+    isEtcdNews ? describeEtcd(facts, since).sentence : undefined,
+    booting ? undefined : components?.sentence,
+  ]);
 }
 
-/** Undefined where it would be good news above an app whose requests fail. */
-function describeAppAfter({ faults, before, now }: FaultSources): Sentence | undefined {
-  const app = now.application();
-  const isFailing = visitedApps(app).some(({ answered }) => answered !== 'all');
-  const machines = faults.map(({ machine }) => machine);
-  return describeApp(app, before.application(), machines, !isFailing);
+function describeWorkers({ areNodesListed, mechanism, now }: FaultStanding, before: Snapshot) {
+  const { workers } = mechanism;
+  if (areNodesListed) return texts.listed({ names: shortList(workers.map(shortMachine).sort()) });
+
+  return join(describeNodes(factsOf(now), workers, factsOf(before)).map((each) => each.sentence));
 }
 
-/** A lost node's entry has rows for the workloads that are down, so its sentence is only about the node. */
-export function faultOutcome(sources: FaultSources): Sentence | undefined {
-  const { faults, mechanism, before, now } = sources;
-  const { hitsEtcd, lease, workers } = mechanism;
-  const [facts, earlier] = [factsOf(now), factsOf(before)];
-  const ofApp = workers.length > 0 ? undefined : describeAppAfter(sources);
+/** `before` is the moment before the faults. After a lost worker, the apps have verdicts of their own. */
+export function faultOutcome(standing: FaultStanding, before: Snapshot): Sentence | undefined {
+  const { machines, now } = standing;
+  const { hitsEtcd, lease, workers } = standing.mechanism;
+  const describe = hitsEtcd || lease !== undefined ? describeControlPlane : describeWorkers;
 
-  if (hitsEtcd || lease !== undefined) {
-    // After the repair, it's no news that others have taken over.
-    const since = faults.some((each) => isActiveAt(each, now.atMs)) ? earlier : facts;
-    const components = describeComponents(facts, since);
-    // A chapter has told the election. Once that is over, what Kubernetes waits for is the Lease.
-    const isEtcdNews =
-      facts.etcd.state === 'no-majority' ||
-      (hitsEtcd && facts.etcd.size > 1 && components?.name !== 'changing');
-    const machines = faults.map(({ machine }) => machine);
-    const booting = describeNodes(facts, machines).find(({ name }) => name === 'booting');
-    const ofControlPlane = join([
-      booting?.sentence,
-      isEtcdNews ? describeEtcd(facts, since).sentence : undefined,
-      booting ? undefined : components?.sentence,
-    ]);
-
-    return join([ofControlPlane ?? join(describeOther(faults, now)), ofApp]);
-  }
-
-  const listed = describeListed(workers, now);
-  if (listed !== undefined) return listed;
-
-  const ofNodes = describeNodes(facts, workers, earlier).map(({ sentence }) => sentence);
-  return join([...(ofNodes.length > 0 ? ofNodes : describeOther(faults, now)), ofApp]);
-}
-
-/** Why requests still go to lost nodes. Undefined unless there are requests, and that holds for all of them. */
-function describeListed(nodes: readonly string[], now: Snapshot): Sentence | undefined {
-  const [facts, app] = [factsOf(now), now.application()];
-  if (nodes.length === 0 || !visitedApps(app).some(({ answered }) => answered !== 'all'))
-    return undefined;
-
-  const endpoints = app.catalog.list('Service').flatMap((service) => app.endpointsOf(service));
-  const isListed = (node: string) =>
-    stateOfNode(facts, node) === 'silent' &&
-    isUnreachable[facts.node(node).verdict] &&
-    endpoints.some(({ nodeName }) => nodeName === node);
-
-  return nodes.every(isListed)
-    ? texts.listed({ names: shortList(nodes.map(shortMachine).sort()) })
-    : undefined;
+  return join([
+    describe(standing, before) ?? join(describeOther(standing)),
+    workers.length > 0
+      ? undefined
+      : describeApp(
+          now.application(),
+          before.application(),
+          machines,
+          !standing.areRequestsFailing,
+        ),
+  ]);
 }
 
 function describeRollout([only, ...others]: readonly WorkloadState[]): Sentence | undefined {

@@ -431,7 +431,7 @@ function inspectEnd(story: StoryContext, endMs: number): EndState {
   const standing = standingOf(story, snapshot);
   const written = standing.subjects;
   const isUnsettled = app.workloads
-    .filter(({ ref }) => written.includes(ref))
+    .filter(({ ref }) => written.includes(ref) && !standing.objects.get(ref)?.isMerelyLabeled)
     .some(
       (each) =>
         unsettled.includes(workloadState(app, each).health) ||

@@ -11,7 +11,7 @@ import {
 import type { Command } from '#actions/command.ts';
 import type { Sentence } from '../../record/sentences.ts';
 import type { SceneRecord } from '../../record/records.ts';
-import { followersOf, leaderOf, type LeaderProgram } from './leaders.ts';
+import { followersOf, leaderOf, type LeaderProgram } from '../../model/leaders.ts';
 
 const disasterTexts = defineTexts('disaster', {
   'worker-dies': 'A worker dies',

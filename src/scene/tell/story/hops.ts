@@ -1,4 +1,5 @@
 // Chooses what slow motion plays of a story, and for how long. chapters.ts groups these hops.
+import { justBeforeMs } from '../../record/series.ts';
 import { chapterKindOf } from './step-kinds.ts';
 import type { Arrow, Birth, BirthBeat, Burst, ElementId } from './story.ts';
 import type { NumberedStep, StoryStep, Wave } from './story.ts';
@@ -57,8 +58,6 @@ const birthTimings = {
   started: { durationMs: 500, travelMs: 400 },
 };
 
-/** Shows the scene just before an event. Virtual times have a resolution of microseconds. */
-export const justBeforeMs = 0.0001;
 /** Virtual milliseconds. Steps this close together belong to one chain of requests. */
 export const atOnceMs = 100;
 /** A rollout goes on for a long time. After this many passages in a row, the map catches up. */

@@ -32,7 +32,7 @@ import { lastOf, type Draft, type Explainer, type StoryContext } from './explain
 import { anyChange } from './explainers/any-change.ts';
 import { blocked } from './explainers/blocked.ts';
 import { anchorOf, findBurst, groupSiblings, pauseMs, type Siblings } from './outline.ts';
-import { justBeforeMs } from './hops.ts';
+import { justBeforeMs } from '../../record/series.ts';
 import { patienceMs } from './pending.ts';
 import { toStep } from './step.ts';
 import { StepList, type ToldStep } from './step-list.ts';

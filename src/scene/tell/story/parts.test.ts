@@ -10,7 +10,7 @@ import { Silences } from '../../judge/attribution/silences.ts';
 import { failureDelayMs, TrafficWatch } from '../../judge/effects/traffic-watch.ts';
 import { Suspects } from '../../judge/attribution/suspects.ts';
 import { offerKubectl } from './explainer.ts';
-import { followersOf, leaderOf } from './leaders.ts';
+import { followersOf, leaderOf } from '../../model/leaders.ts';
 import { shortAddress, shortImage, shortList, shortMachine, shortPod } from '../../record/names.ts';
 import { patienceMs } from './pending.ts';
 import { errorOf, failureCodeOf, outputOf } from '../../judge/effects/printed.ts';

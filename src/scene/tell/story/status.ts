@@ -17,7 +17,12 @@ import { nameOf } from './explainer.ts';
 import { stateOf } from './states/states.ts';
 import { usersFirst } from '../../model/subject.ts';
 import { describeWorkloads } from '../../model/facts/workload.ts';
-import { reportedCountsOf, workloadState } from '../../model/facts/workload-state.ts';
+import {
+  jobHealth,
+  reportedCountsOf,
+  stateOfOwner,
+  workloadState,
+} from '../../model/facts/workload-state.ts';
 import { isLasting } from '../../model/application.ts';
 import { append } from '#lib/collections.ts';
 import { valueAt } from '#lib/value-at.ts';
@@ -26,6 +31,7 @@ const texts = defineTexts('end.status', {
   off: { one: '{{off}} is powered off.', other: '{{off, and}} are powered off.' },
   gone: { one: '{{names, Pods}} was deleted.', other: '{{names, Pods}} were deleted.' },
   stored: { one: '{{names}} was stored.', other: '{{names, and}} were stored.' },
+  labeled: 'Only the metadata of {{names, and}} has changed.',
   is: { one: '{{names, Pods}} is {{status}}.', other: '{{names, Pods}} are {{status}}.' },
   cordoned: { one: '{{names}} is cordoned.', other: '{{names, and}} are cordoned.' },
   reports: {
@@ -49,33 +55,24 @@ interface Status {
   readonly isSettled: boolean;
 }
 
-const readiness = (ready: number, wanted: number): Status => ({
-  text: `${ready}/${wanted} Ready`,
-  isSettled: ready === wanted,
-});
+type Words = Omit<Status, 'isSettled'>;
 
-function rolloutStatus(object: ApiObject): Status {
+const readiness = (ready: number, wanted: number): string => `${ready}/${wanted} Ready`;
+
+function describeRollout(object: ApiObject): Words {
   const { ready, wanted, updated, all } = reportedCountsOf(object);
-  const status = readiness(ready, wanted);
-  if (updated >= all || object.kind.startsWith('Replica')) return status;
+  const text = readiness(ready, wanted);
+  if (updated >= all || object.kind.startsWith('Replica')) return { text };
 
-  return {
-    text: `${status.text}, ${updated} up-to-date`,
-    brief: `${updated}/${wanted} up-to-date`,
-    isSettled: false,
-  };
+  return { text: `${text}, ${updated} up-to-date`, brief: `${updated}/${wanted} up-to-date` };
 }
 
-function podStatus(pod: Pod, end: Snapshot): Status {
+function describePod(pod: Pod, end: Snapshot): Words {
   const { status } = podTile(end, pod);
-  if (status !== 'Running' || isReady(pod))
-    return { text: status, isSettled: ['Running', 'Completed'].includes(status) };
+  if (status !== 'Running' || isReady(pod)) return { text: status };
 
   const ready = pod.status?.containerStatuses?.filter((each) => each.ready).length ?? 0;
-  return {
-    text: `Running, ${readiness(ready, pod.spec.containers.length).text}`,
-    isSettled: false,
-  };
+  return { text: `Running, ${readiness(ready, pod.spec.containers.length)}` };
 }
 
 /** kubectl calls a deleted pod Completed or Error once its containers have ended. */
@@ -90,22 +87,25 @@ function deletionStatus(object: ApiObject, end: Snapshot): Status {
 function finalStatusOf(object: ApiObject): Status | undefined {
   const conditions = object.kind === 'Job' ? (object as Job).status?.conditions : undefined;
   const type = conditions?.findLast(({ status }) => status === 'True')?.type;
-  return type === undefined ? undefined : { text: type, isSettled: type === 'Complete' };
+  return type === undefined
+    ? undefined
+    : { text: type, isSettled: jobHealth(object as Job) === 'done' };
 }
 
 /** Undefined for a kind that has no status to speak of. */
-function statusOf(object: ApiObject, end: Snapshot): Status | undefined {
+function statusOf(ref: Ref, object: ApiObject, end: Snapshot): Status | undefined {
   if (isTerminating(object)) return deletionStatus(object, end);
 
+  const isSettled = stateOfOwner(end.application(), ref)?.isSettled === true;
   switch (object.kind) {
     case 'Pod':
-      return podStatus(object as Pod, end);
+      return { ...describePod(object as Pod, end), isSettled };
     case 'ReplicaSet':
     case 'ReplicationController':
     case 'Deployment':
     case 'StatefulSet':
     case 'DaemonSet':
-      return rolloutStatus(object);
+      return { ...describeRollout(object), isSettled };
     case 'Job':
       return finalStatusOf(object) ?? { text: 'Running', isSettled: false };
     case 'Node': {
@@ -126,8 +126,10 @@ function statusOf(object: ApiObject, end: Snapshot): Status | undefined {
 /** Objects that aren't settled come first. */
 export function statusesOf(objects: Subjects['objects'], end: Snapshot) {
   return [...objects]
-    .flatMap(([ref, { object, isGone }]) => {
-      const status = isGone ? finalStatusOf(object) : statusOf(object, end);
+    .flatMap(([ref, { object, isGone, isMerelyLabeled }]) => {
+      if (isMerelyLabeled) return [];
+
+      const status = isGone ? finalStatusOf(object) : statusOf(ref, object, end);
       return status === undefined ? [] : { ...status, ref };
     })
     .sort((a, b) => Number(a.isSettled) - Number(b.isSettled));
@@ -171,8 +173,9 @@ export function statusHeading(subjects: Subjects, end: Snapshot): Sentence | und
   const statuses = describeStatuses(objects, end);
 
   // One object without a status, such as a Service or a Role, is described by what it does.
-  const state =
-    objects.size === 1 && statuses.length === 0 ? stateOf(stored[0] ?? '', end) : undefined;
+  const isLabel = [...objects.values()].some(({ isMerelyLabeled }) => isMerelyLabeled);
+  const isDescribed = objects.size === 1 && statuses.length === 0 && !isLabel;
+  const state = isDescribed ? stateOf(stored[0] ?? '', end) : undefined;
   if (state !== undefined) return state.sentence;
 
   const parts: Sentence[] = [];
@@ -182,12 +185,15 @@ export function statusHeading(subjects: Subjects, end: Snapshot): Sentence | und
     );
   if (gone.length > 0) parts.push({ ...texts.gone(namesOf(gone, end)), topic: 'deletion' });
   if (statuses.length > 0) parts.push(...statuses);
-  else if (stored.length > 0) parts.push(texts.stored(namesOf(stored, end)));
+  else if (stored.length > 0)
+    parts.push(texts[isLabel ? 'labeled' : 'stored'](namesOf(stored, end)));
 
   // A stored status may be out of date, and then the heading says both.
   const app = end.application();
   const overstated = app.workloads
-    .filter((each) => objects.has(each.ref) && isLasting(each))
+    .filter(
+      (each) => objects.has(each.ref) && !objects.get(each.ref)?.isMerelyLabeled && isLasting(each),
+    )
     .map((each) => workloadState(app, each))
     .filter(({ serving, ready }) => serving < ready);
   if (overstated.length > 0) parts.push(describeWorkloads(overstated));

@@ -1,7 +1,7 @@
 // The Close-up tab: the mechanism of the latest fault, at the moment that the map shows.
 import { use, useEffect, useState } from 'react';
 import { defineTexts, type Sentence } from '#text/text.ts';
-import type { MechanismCloseUps } from '#scene/tell/outcomes/mechanism.ts';
+import type { MechanismCloseUps } from '#scene/tell/outcomes/mechanism-close-ups.ts';
 import { useSay } from '../../i18n/say.ts';
 import { PageCloseUp } from '../../pictures/PageCloseUp.tsx';
 import { isStepping } from '../../store/mirror/story-store.ts';

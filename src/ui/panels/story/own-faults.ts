@@ -2,7 +2,7 @@
 import type { Command } from '#actions/command.ts';
 import { defineTexts, type Sentence } from '#text/text.ts';
 import type { SceneRecord } from '#scene/record/records.ts';
-import { followersOf, leaderOf } from '#scene/tell/story/leaders.ts';
+import { followersOf, leaderOf } from '#scene/model/leaders.ts';
 import { shortMachine } from '#scene/record/names.ts';
 import { busiestWorker } from '#scene/tell/story/workers.ts';
 

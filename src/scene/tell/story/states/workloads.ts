@@ -2,9 +2,10 @@
 import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { isAlive, isReady } from '../../../model/application.ts';
-import { refOf, type Entry } from '../../../model/catalog.ts';
+import { refOf } from '../../../model/catalog.ts';
 import { daemonSetTable } from '../../../model/closeups/match/nodes.ts';
 import { scalingModel } from '../../../model/closeups/workloads/scaling.ts';
+import { jobHealth, stateOfOwner, workloadState } from '../../../model/facts/workload-state.ts';
 import type { Snapshot } from '../../../model/snapshot.ts';
 import { kindTerms } from '../explainers/kinds.ts';
 import { shortImage, shortList, shortMachine, shortPod } from '../../../record/names.ts';
@@ -93,9 +94,11 @@ export const replicasState: DescribeState<'Deployment' | 'ReplicaSet' | 'Statefu
   snapshot,
 ) => {
   const { kind, name, object } = entry;
-  const { catalog } = snapshot.application();
-  const owners: readonly Entry<unknown>[] = [entry, ...catalog.ownedBy(entry, 'ReplicaSet')];
-  const pods = owners.flatMap((owner) => catalog.ownedBy(owner, 'Pod')).filter(isAlive);
+  const app = snapshot.application();
+  const workload = app.asWorkload(entry.ref);
+  if (workload === undefined) return undefined;
+
+  const pods = workload.pods.filter(isAlive);
   const isRevision = kind === 'ReplicaSet' && object.metadata.ownerReferences !== undefined;
 
   const image = object.spec.template?.spec?.containers[0]?.image ?? '';
@@ -107,8 +110,7 @@ export const replicasState: DescribeState<'Deployment' | 'ReplicaSet' | 'Statefu
     return { sentence, about: texts.aboutTemplate(), closeUp: 'loop' };
   }
 
-  const count = pods.filter(isReady).length;
-  const desired = object.spec.replicas ?? 1;
+  const { ready: count, wanted: desired } = workloadState(app, workload);
   let text = count === desired ? texts.pods : texts.somePods;
   if (desired === 0 && pods.length === 0) text = texts.noPods;
 
@@ -117,10 +119,10 @@ export const replicasState: DescribeState<'Deployment' | 'ReplicaSet' | 'Statefu
 };
 
 export const daemonSetState: DescribeState<'DaemonSet'> = (entry, snapshot) => {
-  const { namespace, name, object } = entry;
+  const { namespace, name, ref } = entry;
   const nodes = daemonSetTable(snapshot, namespace, name)?.candidates ?? [];
   const eligible = nodes.filter(({ verdict }) => verdict === 'good').length;
-  const ready = object.status?.numberReady ?? 0;
+  const ready = stateOfOwner(snapshot.application(), ref)?.ready ?? 0;
   return {
     sentence: texts.daemons({ name, eligible, ready }),
     about: kindTerms.DaemonSet(),
@@ -129,8 +131,8 @@ export const daemonSetState: DescribeState<'DaemonSet'> = (entry, snapshot) => {
 };
 
 export const jobState: DescribeState<'Job'> = ({ name, object }) => {
-  const { succeeded = 0, failed = 0, active = 0, completionTime } = object.status ?? {};
-  const text = completionTime === undefined ? texts.job : texts.done;
+  const { succeeded = 0, failed = 0, active = 0 } = object.status ?? {};
+  const text = jobHealth(object) === 'done' ? texts.done : texts.job;
   return {
     sentence: text({ name, succeeded, failed, active }),
     about: kindTerms.Job(),

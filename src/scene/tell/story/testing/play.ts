@@ -10,7 +10,7 @@ import { openCluster } from '#session/run/open-cluster.ts';
 import { newRun } from '#session/run/opening.ts';
 import type { Command } from '#actions/command.ts';
 import type { PresetName } from '#actions/run.ts';
-import { followersOf, leaderOf, type LeaderProgram } from '../leaders.ts';
+import { followersOf, leaderOf, type LeaderProgram } from '../../../model/leaders.ts';
 import { busiestWorker } from '../workers.ts';
 import type { Arrow, Story, StoryStep, Result } from '../story.ts';
 import type { Offer } from '../../../model/offer.ts';

@@ -273,45 +273,26 @@ describe('a surprising value', () => {
     (pairs) => expect(variables(...pairs).verdict).toBe(''),
   );
 
-  const changed = (parts: WorkloadParts, seconds = 10, field = 'f:data') =>
-    withWeb({ app: { ready: true, ...running(60) }, ...parts }).put('ConfigMap', 'settings', {
-      data: { a: '' },
-      metadata: {
-        managedFields: [
-          { time: ago(900), fieldsV1: { 'f:data': {} } },
-          { time: ago(seconds), fieldsV1: { [field]: {} } },
-        ],
-      },
-    });
+  const changed = (parts: WorkloadParts, earlier: object = { a: 'old', b: '' }) =>
+    withWeb({ app: { ready: true, ...running(60) }, ...parts })
+      .put('ConfigMap', 'settings', { data: { a: '', b: '' } })
+      .see({ dataAt: () => earlier as Record<string, string> });
   const mounted = (subPath?: string) => ({
     template: { volumes: [{ name: 'v', configMap: { name: 'settings' } }] },
     container: { volumeMounts: [{ name: 'v', mountPath: '/a', subPath }] },
   });
   it('has changed since the container started', () =>
     expect(changed(reads('settings')).report).toMatchInlineSnapshot(`
-      "note surprising-value: web started before settings was updated
-      ConfigMap \`settings\` was updated after container \`app\` started. If that changed a value, environment variables and \`subPath\` mounts get it only after a restart.
+      "note surprising-value: web has old values from settings
+      Key \`a\` of ConfigMap \`settings\` has changed since container \`app\` started. Environment variables and \`subPath\` mounts get it only after a restart.
       at: Deployment/team/web POD.containers.0
       run: kubectl describe configmap settings -n team"
     `));
   it.each([
     ['a subPath mount', changed(mounted('a')), true],
     ['an ordinary mount', changed(mounted()), false],
-    ['a change just as it started', changed({ container: reads('settings').container }, 59), false],
-    [
-      'a change of labels',
-      changed({ container: reads('settings').container }, 10, 'f:metadata'),
-      false,
-    ],
-    [
-      'a variable of another container',
-      changed({
-        template: {
-          containers: [{ name: 'app' }, { name: 'log', ...reads('settings').container }],
-        },
-      }),
-      false,
-    ],
+    ['a subPath mount of another key', changed(mounted('b')), false],
+    ['a write of equal values', changed(reads('settings'), { a: '', b: '' }), false],
   ])('after %s', (_, broken, isStale) =>
     expect(broken.verdict).toBe(isStale ? 'note surprising-value' : ''),
   );

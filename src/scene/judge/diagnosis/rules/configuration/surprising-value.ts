@@ -1,7 +1,7 @@
 // A container gets a value other than the one that its manifest seems to give it. Nothing fails in
 // Kubernetes, so only the app would notice.
 import { defineTexts } from '#text/text.ts';
-import type { EnvVar } from '#api/generated/core-v1.ts';
+import type { ConfigMap, EnvVar } from '#api/generated/core-v1.ts';
 import { decodeBase64 } from '#lib/base64.ts';
 import {
   containersOf,
@@ -10,9 +10,8 @@ import {
   type Workload,
 } from '../../../../model/application.ts';
 import type { Entry } from '../../../../model/catalog.ts';
-import { referencesOf } from '../../../../model/relations.ts';
+import { referencesOf, type Reference } from '../../../../model/relations.ts';
 import { containersWhere, kubectl, type Finding, type Rule } from '../../problem.ts';
-import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('problem.surprising-value', {
   newlineTitle: '{{variable}} ends with a newline',
@@ -21,9 +20,9 @@ const texts = defineTexts('problem.surprising-value', {
   orderTitle: '{{variable}} refers to a later variable',
   order:
     '`{{variable}}` refers to `$({{later}})`, which is defined after it, but only earlier definitions are expanded. Move `{{later}}` up.',
-  staleTitle: '{{name}} started before {{source}} was updated',
+  staleTitle: '{{name}} has old values from {{source}}',
   stale:
-    '{{kind}} `{{source}}` was updated after container `{{container}}` started. If that changed a value, environment variables and `subPath` mounts get it only after a restart.',
+    'Key `{{key}}` of {{kind}} `{{source}}` has changed since container `{{container}}` started. Environment variables and `subPath` mounts get it only after a restart.',
 });
 
 function* checkVariables({ catalog }: Application, workload: Workload): Iterable<Finding> {
@@ -71,31 +70,43 @@ function* checkVariables({ catalog }: Application, workload: Workload): Iterable
   }
 }
 
-/** How long ago the data of a ConfigMap or Secret was last written. */
-const sinceWrite = (app: Application, { object }: Entry): number =>
-  Math.min(
-    ...(object.metadata.managedFields ?? [])
-      .filter(
-        ({ fieldsV1 }) => valueAt(fieldsV1, ['f:data']) ?? valueAt(fieldsV1, ['f:stringData']),
-      )
-      .map(({ time }) => app.since(time)),
-  );
+/** A key whose value isn't the one that a container got when it started. Without `keys`, it got all. */
+function findChangedKey(
+  app: Application,
+  source: Entry,
+  startedAt: string,
+  keys?: readonly string[],
+) {
+  // `startedAt` is rounded down to a second.
+  const startedMs = app.nowMs - app.since(startedAt) - app.infrastructure.epochMs + 1000;
+  const then = app.observed.dataAt?.(source.ref, startedMs);
+  const { data: now = {} } = source.object as ConfigMap;
+  return then && (keys ?? Object.keys({ ...then, ...now })).find((key) => then[key] !== now[key]);
+}
 
 function* checkStale(app: Application): Iterable<Finding> {
   const findChanged = (pod: Workload['pods'][number], name: string, startedAt?: string | null) => {
     const { containers, volumes = [] } = pod.object.spec;
     const at = containers.findIndex((each) => each.name === name);
-    const isCopied = (index: unknown) =>
-      containers[at]?.volumeMounts?.some(
-        (mount) => mount.subPath && mount.name === volumes[Number(index)]?.name,
-      );
+    const copiedKeys = ({ field: [, list, index], beside }: Reference) => {
+      if (list !== 'volumes') {
+        if (list !== 'containers' || index !== at) return [];
+        return beside.key === undefined ? undefined : [beside.key];
+      }
 
-    return referencesOf(pod.object)
-      .filter(({ field: [, list, index] }) =>
-        list === 'volumes' ? isCopied(index) : list === 'containers' && index === at,
-      )
-      .flatMap(({ target }) => app.catalog.find(target) ?? [])
-      .find((source) => sinceWrite(app, source) < app.since(startedAt) - 1000);
+      return (containers[at]?.volumeMounts ?? [])
+        .filter((mount) => mount.name === volumes[Number(index)]?.name)
+        .flatMap(({ subPath }) => subPath ?? [])
+        .map((path) => beside.items?.find((item) => item.path === path)?.key ?? path);
+    };
+
+    return referencesOf(pod.object).flatMap((reference) => {
+      const source = app.catalog.find(reference.target);
+      const key =
+        source && startedAt && findChangedKey(app, source, startedAt, copiedKeys(reference));
+
+      return key ? { source, key } : [];
+    })[0];
   };
 
   for (const { workload, pod, container, field, status } of containersWhere(
@@ -103,7 +114,8 @@ function* checkStale(app: Application): Iterable<Finding> {
     ({ name, state }, each) =>
       isOwn(each) && findChanged(each, name, state?.running?.startedAt) !== undefined,
   )) {
-    const source = findChanged(pod, container.name, status.state?.running?.startedAt);
+    const { source, key = '' } =
+      findChanged(pod, container.name, status.state?.running?.startedAt) ?? {};
     if (source !== undefined)
       yield {
         about: workload,
@@ -111,6 +123,7 @@ function* checkStale(app: Application): Iterable<Finding> {
         field,
         title: texts.staleTitle({ name: workload.name, source: source.name }),
         sentence: texts.stale({
+          key,
           kind: source.kind,
           source: source.name,
           container: container.name,

@@ -1,5 +1,5 @@
 // Reads the current leaders from the scene, so that disasters and stories work with any seed.
-import type { ProcessRecord, SceneRecord } from '../../record/records.ts';
+import type { ProcessRecord, SceneRecord } from '../record/records.ts';
 
 export type LeaderProgram = 'etcd' | 'kube-scheduler' | 'kube-controller-manager';
 

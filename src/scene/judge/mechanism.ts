@@ -1,15 +1,12 @@
-// Which of the three mechanisms that the Close-up tab can show a fault sets off.
-import { clocksModel, type ClocksModel } from '../../model/closeups/workloads/clocks.ts';
-import { electionWithin, type ElectionModel } from '../../model/closeups/control-plane/election.ts';
-import { leaseModel, type LeaseModel } from '../../model/closeups/control-plane/lease.ts';
-import { elected, type ElectedProgram } from '../../model/closeups/subject.ts';
-import type { LoggedFault } from '../../record/fault-log.ts';
-import { findCrash, type Effect } from '../../judge/effects/effect.ts';
-import { justBeforeMs } from '../story/hops.ts';
-import { leaderOf } from '../story/leaders.ts';
-import type { Snapshot } from '../../model/snapshot.ts';
-import { factsOf } from '../../model/facts/facts.ts';
-import { isOwn } from '../../model/application.ts';
+// What a fault sets off: an election in etcd, the takeover of a Lease, or a silent node.
+import { elected, type ElectedProgram } from '../model/closeups/subject.ts';
+import type { LoggedFault } from '../record/fault-log.ts';
+import { findCrash, type Effect } from './effects/effect.ts';
+import { leaderOf } from '../model/leaders.ts';
+import { justBeforeMs } from '../record/series.ts';
+import type { Snapshot } from '../model/snapshot.ts';
+import { factsOf } from '../model/facts/facts.ts';
+import { isOwn } from '../model/application.ts';
 
 export interface Mechanism {
   /** When the fault began, in virtual milliseconds. */
@@ -21,15 +18,6 @@ export interface Mechanism {
   /** The nodes that have gone silent, without masters that run none of the user's pods. The one with the pod that matters most is first. */
   readonly workers: readonly string[];
 }
-
-/** The pictures of a mechanism at one moment. `next` follows once the user has seen `first`. */
-export interface MechanismCloseUps {
-  readonly first: ElectionModel | LeaseModel | ClocksModel;
-  readonly next?: LeaseModel | undefined;
-}
-
-/** The map catches up right after an election, which would otherwise take its votes away unseen. */
-const votesShownMs = 12_000;
 
 const isSilent = (snapshot: Snapshot, worker: string): boolean =>
   factsOf(snapshot).node(worker).outages.length > 0;
@@ -95,27 +83,4 @@ export function findMechanism(
     lease: hasQuorum ? findLostLease(before, after, isBrief ? [] : lostMembers) : undefined,
     workers: findSilenced(faults, before, after),
   };
-}
-
-/** Undefined if the fault sets off none of the three. */
-export function closeUpsOf(mechanism: Mechanism, now: Snapshot): MechanismCloseUps | undefined {
-  const {
-    sinceMs,
-    hitsEtcd,
-    lease: program,
-    workers: [node],
-  } = mechanism;
-  const lease = program && leaseModel(now, { name: 'lease', program });
-
-  const election = hitsEtcd
-    ? electionWithin(now, Math.min(votesShownMs, now.atMs - sinceMs))
-    : undefined;
-
-  if (election !== undefined) {
-    const isDecided = factsOf(now).etcd.state === 'led';
-    return { first: election, next: isDecided ? lease : undefined };
-  }
-
-  const first = node === undefined ? lease : clocksModel(now, { name: 'clocks', node, sinceMs });
-  return first && { first };
 }

@@ -1,0 +1,39 @@
+// The pictures of a fault's mechanism, for the Close-up tab.
+import type { Mechanism } from '../../judge/mechanism.ts';
+import { clocksModel, type ClocksModel } from '../../model/closeups/workloads/clocks.ts';
+import { electionWithin, type ElectionModel } from '../../model/closeups/control-plane/election.ts';
+import { leaseModel, type LeaseModel } from '../../model/closeups/control-plane/lease.ts';
+import { factsOf } from '../../model/facts/facts.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
+
+/** The pictures of a mechanism at one moment. `next` follows once the user has seen `first`. */
+export interface MechanismCloseUps {
+  readonly first: ElectionModel | LeaseModel | ClocksModel;
+  readonly next?: LeaseModel | undefined;
+}
+
+/** The map catches up right after an election, which would otherwise take its votes away unseen. */
+const votesShownMs = 12_000;
+
+/** Undefined if the fault sets off none of the three. */
+export function closeUpsOf(mechanism: Mechanism, now: Snapshot): MechanismCloseUps | undefined {
+  const {
+    sinceMs,
+    hitsEtcd,
+    lease: program,
+    workers: [node],
+  } = mechanism;
+  const lease = program && leaseModel(now, { name: 'lease', program });
+
+  const election = hitsEtcd
+    ? electionWithin(now, Math.min(votesShownMs, now.atMs - sinceMs))
+    : undefined;
+
+  if (election !== undefined) {
+    const isDecided = factsOf(now).etcd.state === 'led';
+    return { first: election, next: isDecided ? lease : undefined };
+  }
+
+  const first = node === undefined ? lease : clocksModel(now, { name: 'clocks', node, sinceMs });
+  return first && { first };
+}
