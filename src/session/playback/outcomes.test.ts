@@ -59,7 +59,7 @@ it('follows a lost worker in one sentence, and describes an earlier moment as it
     pod: { name: expect.stringMatching(/^catalog-/) },
   });
   expect(after(60).text).toContain('only after a wait: their toleration');
-  expect(after(300).text).toMatch(/replaced those pods on other nodes.$/);
+  expect(after(300).text).toMatch(/replaced the pods that it evicted from there.$/);
 
   const back = after(20, 'on w2-k8s');
   expect(back.text).toMatch(/w2 is back.*aren't moved to it/);

@@ -16,7 +16,8 @@ const texts = defineTexts('node', {
       '{{names, and}} are NotReady. They may come back, so their pods are evicted only after a wait: their toleration.',
   },
   evicted: 'Kubernetes has given up on {{names, and}}, and evicted pods there.',
-  replaced: 'Kubernetes has given up on {{names, and}}, and replaced those pods on other nodes.',
+  replaced:
+    'Kubernetes has given up on {{names, and}}, and replaced the pods that it evicted from there.',
   booting: { one: '{{names}} is booting.', other: '{{names, and}} are booting.' },
   blocked: "{{names, and}} can't reach a working API server.",
   stranded:

@@ -3,7 +3,10 @@ import { joinSentences } from '#text/formats.ts';
 import { defineTexts, type Sentence } from '#text/text.ts';
 import { addedAnnotation } from '#api/add-ons/added.ts';
 import { distinctName } from '../../judge/diagnosis/place-words.ts';
-import { describeDataRisk } from '../../judge/diagnosis/rules/storage/data-not-persisted.ts';
+import {
+  describeDataRisk,
+  withBackup,
+} from '../../judge/diagnosis/rules/storage/data-not-persisted.ts';
 import type { Advice } from '../../judge/settings/advice.ts';
 import type { Setting } from '../../judge/settings/setting.ts';
 import type { AppVerdict, Casualty } from '../../judge/verdicts/app-verdict.ts';
@@ -58,6 +61,7 @@ const data = defineTexts('verdict.data', {
     'The data of {{names, and}} is intact in a hostPath on {{node}}, but a pod on another node won’t have it.',
   waiting: 'The data of {{names, and}} is intact, and waits on {{node}}.',
   intact: 'The data of {{names, and}} is intact.',
+  assumesEmpty: 'This assumes that the app works with an empty database.',
   localClass: 'Our `{{storageClass}}` storage is local to a node. Yours may not be.',
   advice:
     'A PersistentVolumeClaim would keep it. On local storage, the pod then waits for its node.',
@@ -161,13 +165,19 @@ function* describeData(all: readonly DataFate[]): Iterable<Sentence> {
   }
 }
 
+/** Without this, a pod that its volume pins would seem to lose data that is on that volume. */
+function describeMisplacedVolume(app: Application, { workload, fate }: DataFate): Sentence[] {
+  const [fact] = (fate === 'willBeLost' && describeDataRisk(app, workload)?.facts) || [];
+  return fact ? [joinSentences([fact], '', '.')] : [];
+}
+
 /** A volume that is merely in the wrong place gets the words of its problem. A cache gets no advice. */
 function adviseVolume(app: Application, { workload, fate }: DataFate): Advice | undefined {
   const risk = fate === 'lost' ? describeDataRisk(app, workload) : undefined;
   if (risk === undefined) return undefined;
 
   const { facts: [fact] = [], field = [] } = risk;
-  const sentence = fact ? joinSentences([fact, risk.sentence], '. ') : data.advice();
+  const sentence = fact ? joinSentences([fact, risk.sentence], '. ') : withBackup(data.advice());
   return { kind: 'volume', object: workload.ref, field, sentence };
 }
 
@@ -178,6 +188,9 @@ export function describeVerdict(then: Application, verdict: AppVerdict): Verdict
   const isOurs = app.front.object.metadata.annotations?.[addedAnnotation] !== undefined;
   const losses = verdict.data.filter(isLoss);
   const [ofVolume] = losses.flatMap((each) => adviseVolume(then, each) ?? []);
+  // A real app may create its tables only when it starts.
+  const assumesEmpty =
+    ofVolume !== undefined && isServing(verdict) && Boolean(verdict.calls?.length);
 
   return {
     kind,
@@ -189,6 +202,8 @@ export function describeVerdict(then: Application, verdict: AppVerdict): Verdict
     reason: joinSentences([
       ...(cause ? describeCause(verdict, cause) : []),
       ...describeData(verdict.data),
+      ...verdict.data.flatMap((each) => describeMisplacedVolume(then, each)),
+      ...(assumesEmpty ? [data.assumesEmpty()] : []),
     ]),
     setting: pin && 'setting' in pin ? pin.setting : undefined,
     advice: ofVolume ?? verdict.advice,

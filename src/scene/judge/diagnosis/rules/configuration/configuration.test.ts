@@ -613,34 +613,34 @@ describe("a database's data", () => {
 
   it('has no volume', () =>
     expect(withWeb({ container: { image: 'mysql:8' } }).report).toMatchInlineSnapshot(`
-    "note data-not-persisted: web loses its data when its pod is replaced
-    \`web\` stores its data in \`/var/lib/mysql\`, which isn’t on a persistent volume. Mount a PersistentVolumeClaim to keep it.
-    at: Deployment/team/web POD.containers.0
-    run: kubectl describe deployment web -n team"
-  `));
+      "note data-not-persisted: web loses its data when its pod is replaced
+      \`web\` stores its data in \`/var/lib/mysql\`, which isn’t on a persistent volume. Mount a PersistentVolumeClaim to keep it. Back up the data first, because this change replaces the pod.
+      at: Deployment/team/web POD.containers.0
+      run: kubectl describe deployment web -n team"
+    `));
   it('is beside the volume', () =>
     expect(database('mysql:8', '/data').report).toMatchInlineSnapshot(`
       "warning data-not-persisted: web loses its data when its pod is replaced
-      \`web\` stores its data in \`/var/lib/mysql\`, but its volume is mounted at \`/data\` / Mount your volume at \`/var/lib/mysql\`.
+      \`web\` stores its data in \`/var/lib/mysql\`, but its volume is mounted at \`/data\` / Mount your volume at \`/var/lib/mysql\`. Back up the data first, because this change replaces the pod.
       at: Deployment/team/web POD.containers.0.volumeMounts.1.mountPath
       run: kubectl describe deployment web -n team
       repair: Deployment/team/web POD.containers.0.volumeMounts.1.mountPath = "/var/lib/mysql""
     `));
   it("is hidden by the image's own volume", () =>
     expect(database('mysql:8', '/var/lib').explanation).toMatchInlineSnapshot(
-      `"warning data-not-persisted: Image \`mysql:8\` declares its own volume at \`/var/lib/mysql\`, which hides that part of your volume at \`/var/lib\` / Mount your volume at \`/var/lib/mysql\`."`,
+      `"warning data-not-persisted: Image \`mysql:8\` declares its own volume at \`/var/lib/mysql\`, which hides that part of your volume at \`/var/lib\` / Mount your volume at \`/var/lib/mysql\`. Back up the data first, because this change replaces the pod."`,
     ));
   it('of Postgres needs a subdirectory', () =>
     expect(database('postgres:17', '/data').report).toMatchInlineSnapshot(`
       "warning data-not-persisted: web loses its data when its pod is replaced
-      \`web\` stores its data in \`/var/lib/postgresql/data\`, but its volume is mounted at \`/data\` / Mount your volume at \`/var/lib/postgresql/data\`, and set \`PGDATA\` to \`/var/lib/postgresql/data/pgdata\`, since a new disk’s \`lost+found\` stops the database from starting.
+      \`web\` stores its data in \`/var/lib/postgresql/data\`, but its volume is mounted at \`/data\` / Mount your volume at \`/var/lib/postgresql/data\`, and set \`PGDATA\` to \`/var/lib/postgresql/data/pgdata\`, since a new disk’s \`lost+found\` stops the database from starting. Back up the data first, because this change replaces the pod.
       at: Deployment/team/web POD.containers.0.volumeMounts.1.mountPath
       run: kubectl describe deployment web -n team
       repair: Deployment/team/web POD.containers.0.volumeMounts.1.mountPath = "/var/lib/postgresql/data"; Deployment/team/web POD.containers.0.env = [{"name":"TZ","value":"UTC"},{"name":"PGDATA","value":"/var/lib/postgresql/data/pgdata"}]"
     `));
   it("of Postgres is hidden by the image's own volume", () =>
     expect(database('postgres:17', '/var/lib/postgresql').explanation).toMatchInlineSnapshot(
-      `"warning data-not-persisted: Image \`postgres:17\` declares its own volume at \`/var/lib/postgresql/data\`, which hides that part of your volume at \`/var/lib/postgresql\` / Mount your volume at \`/var/lib/postgresql/data\`, and set \`PGDATA\` to \`/var/lib/postgresql/data/pgdata\`, since a new disk’s \`lost+found\` stops the database from starting."`,
+      `"warning data-not-persisted: Image \`postgres:17\` declares its own volume at \`/var/lib/postgresql/data\`, which hides that part of your volume at \`/var/lib/postgresql\` / Mount your volume at \`/var/lib/postgresql/data\`, and set \`PGDATA\` to \`/var/lib/postgresql/data/pgdata\`, since a new disk’s \`lost+found\` stops the database from starting. Back up the data first, because this change replaces the pod."`,
     ));
   it('is locked by another replica', () =>
     expect(mysql([{}, {}], 2).report).toMatchInlineSnapshot(`

@@ -1,5 +1,6 @@
 // A database writes to a directory that is deleted along with its pod.
-import { defineTexts } from '#text/text.ts';
+import { joinSentences } from '#text/formats.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { declaredVolumeOf } from '#wire/images/database-images.ts';
 import {
   findDatabaseStorage,
@@ -23,7 +24,11 @@ const texts = defineTexts('problem.data-not-persisted', {
   shadowed:
     'Image `{{image}}` declares its own volume at `{{declared}}`, which hides that part of your volume at `{{mountPath}}`',
   mount: 'Mount your volume at `{{target}}`.',
+  backUp: 'Back up the data first, because this change replaces the pod.',
 });
+
+/** Every fix for this changes the pod template, and so loses what the running pod has stored. */
+export const withBackup = (advice: Sentence): Sentence => joinSentences([advice, texts.backUp()]);
 
 /** Why a workload's data would be lost, and what to change. Undefined if it wouldn't. */
 export function describeDataRisk(app: Application, workload: Workload): Finding | undefined {
@@ -44,9 +49,11 @@ export function describeDataRisk(app: Application, workload: Workload): Finding 
       field: volume?.emptyDir
         ? [...workload.template, 'spec', 'volumes', volumes.indexOf(volume), 'emptyDir']
         : storage.field,
-      sentence: volume?.emptyDir
-        ? texts.emptyDir({ name, directory, volume: volume.name })
-        : texts.usual({ name, directory }),
+      sentence: withBackup(
+        volume?.emptyDir
+          ? texts.emptyDir({ name, directory, volume: volume.name })
+          : texts.usual({ name, directory }),
+      ),
     };
   }
 
@@ -67,12 +74,12 @@ export function describeDataRisk(app: Application, workload: Workload): Finding 
       ...base,
       field,
       facts: [fact],
-      sentence: texts.subdirectory({ target, variable, value }),
+      sentence: withBackup(texts.subdirectory({ target, variable, value })),
       repair: [...repair, ...setField(workload, [...storage.field, 'env'], variables)],
     };
   }
 
-  return { ...base, field, facts: [fact], sentence: texts.mount({ target }), repair };
+  return { ...base, field, facts: [fact], sentence: withBackup(texts.mount({ target })), repair };
 }
 
 export const dataNotPersisted: Rule = {
