@@ -1,6 +1,7 @@
 // The HTTP side of `ClusterControl`: JSON in, JSON out, errors as Kubernetes Status objects.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { kubeconfigCertificate } from '#session/run/gateway-client.ts';
+import { TooManyObjects } from '#session/run/object-limit.ts';
 import type { Admit } from '../proxy/access-rules.ts';
 import { ControlError, type ClusterControl } from './cluster-control.ts';
 import { sendStatus } from '../proxy/refusal.ts';
@@ -44,7 +45,8 @@ export async function answerControl(
       .writeHead(200, { 'content-type': 'application/json' })
       .end(JSON.stringify(result ?? {}) + '\n');
   } catch (error) {
-    if (!(error instanceof ControlError || error instanceof SyntaxError)) throw error;
+    const isCallers = error instanceof ControlError || error instanceof TooManyObjects;
+    if (!(isCallers || error instanceof SyntaxError)) throw error;
     sendStatus(outgoing, 400, 'BadRequest', error.message);
   }
 }
