@@ -206,6 +206,36 @@ it('traces a lost DNS record and a failing probe back to the database’s node',
   expect(down.quoted).not.toMatch(/timeoutSeconds|tolerationSeconds/);
 });
 
+it('joins the workloads behind one host, and sees the hostPath behind a claim', () => {
+  const { bench, after } = open();
+  bench.apply(redundantIngress);
+  after(30);
+
+  const size = { storage: '1Gi' };
+  const manual = { accessModes: ['ReadWriteOnce'], storageClassName: 'manual' };
+  const apply = (kind: string, spec: object) =>
+    bench.apply(JSON.stringify({ apiVersion: 'v1', kind, metadata: { name: 'data' }, spec }));
+  apply('PersistentVolume', { ...manual, capacity: size, hostPath: { path: '/mnt/data' } });
+  apply('PersistentVolumeClaim', { ...manual, resources: { requests: size } });
+
+  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
+  bench.run('kubectl cordon w1-k8s w3-k8s');
+  bench.apply(workload('files', { image: 'nginx' }, { pod: { volumes } }));
+  bench.apply(workload('web', { image: 'nginx' }, { pod: { nodeName: 'w1-k8s' } }));
+  bench.run('kubectl expose deploy web files --port=80');
+  bench.run(
+    'kubectl create ingress site --class=nginx --rule=a.example/=web:80 --rule=a.example/files=files:80',
+  );
+  after(30, 'kubectl uncordon w1-k8s w3-k8s');
+
+  expect(after(5, 'off w2-k8s').rows).toEqual([
+    expect.stringMatching(/^web: Partly down .* files’s only .* on another node won’t have it.$/),
+  ]);
+  expect(after(380).rows).toEqual([
+    expect.stringMatching(/^web: Was partly down .* which is still in a hostPath on w2.$/),
+  ]);
+});
+
 it('names our ingress controller, which takes two lost nodes to stop', () => {
   const { bench, after, nodesOf } = open({ ...newRun('default'), equipped: false });
   bench.apply(redundantIngress);
