@@ -163,6 +163,21 @@ it("blames both a StatefulSet's kind and its claim, and tells namesakes apart", 
   ]);
 });
 
+it('says what a power loss takes from a Redis that only saves snapshots', () => {
+  const { bench, after } = open();
+  const pod = { nodeName: 'w2-k8s', volumes: [{ name: 'data', hostPath: { path: '/srv/redis' } }] };
+  const redis = { image: 'redis', volumeMounts: [{ name: 'data', mountPath: '/data' }] };
+  bench.apply(workload('plain', redis, { pod }));
+  bench.apply(workload('logged', { ...redis, args: ['--appendonly', 'yes'] }, { pod }));
+  after(30, 'kubectl get pods');
+
+  const warned = after(5, 'off w2-k8s').rows.map((row) => [
+    row.split(':')[0],
+    row.includes('last snapshot'),
+  ]);
+  expect(Object.fromEntries(warned)).toEqual({ plain: true, logged: false });
+});
+
 it('traces a lost DNS record and a failing probe back to the database’s node', () => {
   const { bench, after } = open();
   const site = {

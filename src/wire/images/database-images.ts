@@ -17,6 +17,8 @@ export interface DatabaseImage {
   readonly needsEmptyDirectory?: true;
   /** It often runs without storage on purpose, as a cache or a queue. */
   readonly isOftenEphemeral?: true;
+  /** Without this setting, it saves only a snapshot now and then. */
+  readonly journalSetting?: RegExp;
 }
 
 const mysql: DatabaseImage = {
@@ -31,6 +33,7 @@ const redis: DatabaseImage = {
   port: 6379,
   directory: '/data',
   directorySetting: 'dir',
+  journalSetting: /appendonly\W+yes/i,
   isOftenEphemeral: true,
 };
 // Its lock file holds a process ID, which doesn't lock out a server in another container.

@@ -17,7 +17,8 @@ import {
 import { servesHttp } from '../../model/serves-http.ts';
 
 const texts = defineTexts('advice', {
-  replicas: 'With `replicas: 2`, another {{name}} pod can keep serving.',
+  replicas:
+    'If two copies of {{name}} can safely run at once, `replicas: 2` lets one keep serving.',
   spread: '`topologySpreadConstraints` can spread {{name}}’s pods over the nodes.',
 });
 

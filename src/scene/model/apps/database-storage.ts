@@ -137,6 +137,14 @@ export function losesData(storage: DatabaseStorage): boolean {
   return storage.isCertain && isEphemeral(storage) && isMeantToLast;
 }
 
+/** Whether a power loss takes the database's latest writes, even if its files survive. */
+export function savesOnlySnapshots(app: Application, workload: Workload): boolean {
+  const { database, isCertain } = findDatabaseStorage(app, workload) ?? {};
+  const settings = [...app.settingsOf(workload)].flatMap((each) => each.settings);
+  const text = settings.map(({ key, value }) => `${key}=${value}`).join('\n');
+  return isCertain === true && database?.journalSetting?.test(text) === false;
+}
+
 /** Whether two of the workload's pods on one node would open the same files. */
 export const sharesData = ({ isCertain, place, mount }: DatabaseStorage): boolean =>
   isCertain && (place === 'claim' || place === 'hostPath') && mount?.subPathExpr === undefined;

@@ -12,6 +12,7 @@ import type { Setting } from '../../judge/settings/setting.ts';
 import type { AppVerdict, Casualty } from '../../judge/verdicts/app-verdict.ts';
 import { fates, isLoss, type DataFate } from '../../judge/verdicts/data-fate.ts';
 import { isOwn, type Application, type Workload } from '../../model/application.ts';
+import { findDatabaseStorage, savesOnlySnapshots } from '../../model/apps/database-storage.ts';
 import type { Ref } from '../../model/catalog.ts';
 import { shortList, shortMachine } from '../../record/names.ts';
 
@@ -61,6 +62,8 @@ const data = defineTexts('verdict.data', {
     'The data of {{names, and}} is intact in a hostPath on {{node}}, but a pod on another node won’t have it.',
   waiting: 'The data of {{names, and}} is intact, and waits on {{node}}.',
   intact: 'The data of {{names, and}} is intact.',
+  snapshots:
+    'Without `appendonly yes`, a power loss takes what {{names, and}} wrote since the last snapshot.',
   assumesEmpty: 'This assumes that the app works with an empty database.',
   localClass: 'Our `{{storageClass}}` storage is local to a node. Yours may not be.',
   advice:
@@ -154,13 +157,19 @@ function* describeCause(
   if (waitingClient !== undefined) yield reasons.stillWaiting({ client: waitingClient });
 }
 
-function* describeData(all: readonly DataFate[]): Iterable<Sentence> {
+const keptFates: readonly DataFate['fate'][] = ['willBeLeft', 'waiting', 'intact'];
+
+function* describeData(app: Application, all: readonly DataFate[]): Iterable<Sentence> {
   for (const fate of fates) {
     const some = all.filter((each) => each.fate === fate);
     const node = listNodes(some.map((each) => each.node));
     const storageClass = some.find(({ localClass }) => localClass)?.localClass;
+    const stale = some.filter(
+      ({ workload }) => keptFates.includes(fate) && savesOnlySnapshots(app, workload),
+    );
 
     if (some.length > 0) yield data[fate]({ ...namesOf(some.map((each) => each.workload)), node });
+    if (stale.length > 0) yield data.snapshots(namesOf(stale.map((each) => each.workload)));
     if (storageClass !== undefined) yield data.localClass({ storageClass });
   }
 }
@@ -181,6 +190,12 @@ function adviseVolume(app: Application, { workload, fate }: DataFate): Advice | 
   return { kind: 'volume', object: workload.ref, field, sentence };
 }
 
+/** A cache is meant to start empty. */
+function isDatabase(app: Application, { workload }: DataFate): boolean {
+  const { database } = findDatabaseStorage(app, workload) ?? {};
+  return database !== undefined && database.isOftenEphemeral !== true;
+}
+
 /** `then` is the moment before the loss. */
 export function describeVerdict(then: Application, verdict: AppVerdict): VerdictRow {
   const { app, kind, cause, pin, downMs } = verdict;
@@ -190,7 +205,9 @@ export function describeVerdict(then: Application, verdict: AppVerdict): Verdict
   const [ofVolume] = losses.flatMap((each) => adviseVolume(then, each) ?? []);
   // A real app may create its tables only when it starts.
   const assumesEmpty =
-    ofVolume !== undefined && isServing(verdict) && Boolean(verdict.calls?.length);
+    isServing(verdict) &&
+    Boolean(verdict.calls?.length) &&
+    losses.some((each) => isDatabase(then, each));
 
   return {
     kind,
@@ -201,7 +218,7 @@ export function describeVerdict(then: Application, verdict: AppVerdict): Verdict
     isCounting: downMs !== undefined && !isServing(verdict),
     reason: joinSentences([
       ...(cause ? describeCause(verdict, cause) : []),
-      ...describeData(verdict.data),
+      ...describeData(then, verdict.data),
       ...verdict.data.flatMap((each) => describeMisplacedVolume(then, each)),
       ...(assumesEmpty ? [data.assumesEmpty()] : []),
     ]),
