@@ -161,10 +161,13 @@ export class Tab {
 
 /** Records a figure, which is all that the page starts a second worker for. */
 class RecordingWorker extends EventTarget {
-  postMessage({ script }: RecordRequest): void {
+  postMessage(message: RecordRequest | ToSession): void {
+    // Here, all code is loaded already.
+    if (message.kind !== 'record') return;
+
     const tab = running.getStore();
     const reply = (data: unknown) => this.dispatchEvent(new MessageEvent('message', { data }));
-    tab?.tasks.push(() => recorder().record(script, reply));
+    tab?.tasks.push(() => recorder().record(message.script, reply));
   }
 
   terminate = ignore;

@@ -107,7 +107,7 @@ it('gives a label neither the cost nor the problem of an outage of DNS', () => {
 
   const [scale, label] = entriesOf(bench.live).slice(-2);
   expect(scale?.costs?.map(({ isMeanwhile }) => isMeanwhile)).toEqual([undefined]);
-  expect([label?.costs, label?.result?.tone]).toEqual([undefined, 'good']);
+  expect([label?.costs, label?.result?.tone]).toEqual([undefined, 'neutral']);
 });
 
 it('mentions that a Service lost no request only if an input stopped a pod in its namespace', () => {

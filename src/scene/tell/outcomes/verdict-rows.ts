@@ -208,6 +208,7 @@ export function describeVerdict(then: Application, verdict: AppVerdict): Verdict
     isServing(verdict) &&
     Boolean(verdict.calls?.length) &&
     losses.some((each) => isDatabase(then, each));
+  const assumptions = assumesEmpty ? [data.assumesEmpty()] : [];
 
   return {
     kind,
@@ -220,7 +221,7 @@ export function describeVerdict(then: Application, verdict: AppVerdict): Verdict
       ...(cause ? describeCause(verdict, cause) : []),
       ...describeData(then, verdict.data),
       ...verdict.data.flatMap((each) => describeMisplacedVolume(then, each)),
-      ...(assumesEmpty ? [data.assumesEmpty()] : []),
+      ...assumptions,
     ]),
     setting: pin && 'setting' in pin ? pin.setting : undefined,
     advice: ofVolume ?? verdict.advice,
