@@ -42,19 +42,19 @@ test('a shared link opens the same run at the same moment', async ({
   const now = await page.locator('[data-clock]').textContent();
   const names = await terrarium
     .pods('ready', 'default/shared-')
-    .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('aria-label')).sort());
+    .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('title')).sort());
 
   const other = await browser.newPage({ baseURL: baseURL ?? '', serviceWorkers: 'block' });
   await other.goto(link);
   // Until the replay is over, the map may preview an earlier moment that has the same pods.
   await expect(other.locator('[data-run="live"]')).toBeAttached({ timeout: 60_000 });
   await expect(
-    other.locator('[data-thing^="pod:"][data-mark="ready"][aria-label*="default/shared-"]'),
+    other.locator('[data-thing^="pod:"][data-mark="ready"][data-pod*="default/shared-"]'),
   ).toHaveCount(2, { timeout: 60_000 });
   expect(
     await other
-      .locator('[data-thing^="pod:"][aria-label*="default/shared-"]')
-      .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('aria-label')).sort()),
+      .locator('[data-thing^="pod:"][data-pod*="default/shared-"]')
+      .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('title')).sort()),
   ).toEqual(names);
   expect(await other.locator('[data-clock]').textContent()).toBe(now);
   await other.close();

@@ -143,7 +143,7 @@ test('the inspector shows what matters about each part, in whole words @long', a
 
   const inspector = page.locator('[data-inspector]');
   const body = page.locator('body');
-  await page.locator('[data-thing^="pod:"][aria-label*="default/stuck"]').click();
+  await page.locator('[data-thing^="pod:"][data-pod*="default/stuck"]').click();
   await expect(inspector).toContainText('ContainerCreating');
   expect(await findBrokenWords(inspector)).toEqual([]);
   expect(await findBrokenWords(body.locator('#cluster'))).toEqual([]);

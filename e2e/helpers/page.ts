@@ -71,7 +71,7 @@ export class Terrarium {
   /** Locates the pods with a given mark, on one node or anywhere. */
   pods(mark: string, named: string, node?: string): Locator {
     return this.page.locator(
-      `${node === undefined ? '' : `[data-node="${node}"]`}[data-thing^="pod:"][data-mark="${mark}"][aria-label*="${named}"]`,
+      `${node === undefined ? '' : `[data-node="${node}"]`}[data-thing^="pod:"][data-mark="${mark}"][title*="${named}"]`,
     );
   }
   /**
@@ -205,7 +205,7 @@ export class Terrarium {
       const inspector = this.page.locator('[data-inspector]');
       await inspector.waitFor();
 
-      const button = inspector.getByRole('button', { name: this.t(item), exact: true });
+      const button = inspector.locator(`button[aria-description="${this.t(item)}"]`);
       if (await button.isVisible()) return tapOnce(button);
       await this.page.locator('[data-act]').click();
     } else await target.click({ button: 'right' });

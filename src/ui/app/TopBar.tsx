@@ -196,7 +196,7 @@ export function LanguageButton() {
   return (
     <Button
       kind="quiet"
-      aria-label={say(pageLabels['top.languageLabel']())}
+      title={say(pageLabels['top.languageLabel']())}
       onClick={only.run}
       data-language
     >

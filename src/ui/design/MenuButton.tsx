@@ -7,6 +7,7 @@ import { Part } from './Part.tsx';
 const Menu = lazy(() => import('./Menu.tsx').then((module) => ({ default: module.Menu })));
 
 interface MenuButtonProps extends ComponentProps<typeof Button> {
+  /** The tooltip, which also names a button that has only an icon. */
   readonly label: string;
   /** Called only while the menu is open. */
   readonly items: () => MenuItems;
@@ -20,7 +21,6 @@ export function MenuButton({ label, items, isLoading = false, ...rest }: MenuBut
   return (
     <>
       <Button
-        aria-label={label}
         title={label}
         aria-haspopup="menu"
         aria-expanded={isOpen}

@@ -127,7 +127,7 @@ function Actions({ id }: { readonly id: string }) {
     <div className={css.actions}>
       {actions.slice(0, count).map(({ label, short, hint, run }, at) => (
         // Keyed by place, so that Freeze keeps the focus when it turns into Unfreeze.
-        <Button key={at} aria-label={label} title={hint ?? label} onClick={run}>
+        <Button key={at} aria-description={label} title={hint ?? label} onClick={run}>
           {isInLesson ? label : (short ?? label)}
         </Button>
       ))}

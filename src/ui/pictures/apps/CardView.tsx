@@ -273,7 +273,6 @@ function Badge({ service, text }: { readonly service: Pill; readonly text: strin
       className={css.badge}
       {...useMarked(service)}
       data-idle={service.endpoints === 0}
-      aria-label={label}
       title={`${label}\n${useSpokenLinks(service.ref)}`}
     >
       {text}
@@ -305,7 +304,7 @@ function FenceView({ fence, width }: { readonly fence: PolicyBoundary; readonly 
         data-object={policy.ref}
         data-thing={policy.id}
         title={words[0]}
-        aria-label={`NetworkPolicy ${policy.name}: ${words[0]}`}
+        aria-description={`NetworkPolicy ${policy.name}: ${words[0]}`}
       >
         <KindIcon kind="NetworkPolicy" />
         {fitting(words, width - 24, (text) => measure(text, 'tag'))}

@@ -110,7 +110,7 @@ export function PodView({ pod, card, set, tileWidth, style }: PodProps) {
       data-age={set.age}
       data-old={set.age === 'old'}
       style={style}
-      aria-label={say(
+      title={say(
         appsLabels['pod.label']({
           name: pod.ref.slice('Pod/'.length),
           status: pod.status,

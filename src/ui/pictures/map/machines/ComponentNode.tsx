@@ -126,7 +126,7 @@ export function Component({ machine, program, width, height, isAnyInstance }: Co
         data-acting={light === 'lit' || undefined}
         data-chosen={isChosen}
         title={`${name}: ${state}`}
-        aria-label={say(uiLabels['process.label']({ name, machine, state }))}
+        aria-description={say(uiLabels['process.label']({ name, machine, state }))}
       >
         <Face {...face} />
       </button>
@@ -288,7 +288,7 @@ function OutsideMachine({ name, width }: { readonly name: string; readonly width
       data-light={light}
       data-acting={light === 'lit' || undefined}
       data-chosen={isChosen}
-      aria-label={say(
+      aria-description={say(
         uiLabels['machine.label']({
           role: say(uiLabels[`role.${job}`]()),
           name,

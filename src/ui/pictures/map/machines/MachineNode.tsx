@@ -138,7 +138,7 @@ function MachineBox({ machine, box }: BoxProps) {
             translate="no"
             data-state={state}
             title={`${name} · ${address}${on ? '' : ` · ${say(noPowerText)}`}`}
-            aria-label={say(
+            aria-description={say(
               uiLabels['machine.label']({
                 role: say(uiLabels[`role.${role}`]()),
                 name,

@@ -22,7 +22,7 @@ export function CardRequests({ pod, w }: { readonly pod: PodRecord; readonly w: 
   );
 
   return (
-    <span className={css.cardRequests} data-requests="answered">
+    <span className={css.cardRequests} data-requests="answered" aria-hidden="true">
       {text}
     </span>
   );

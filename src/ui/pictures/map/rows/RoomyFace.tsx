@@ -121,7 +121,8 @@ function LastLine({ pod, room, word, mayStack }: LineProps) {
       )}
       {wait && <Countdown wait={wait} isBrief={rest < timerWidths.words} className={css.timer} />}
       {requests && !wait && (fitsBoth || status === undefined) && (
-        <span data-requests={outcome} title={say(podRequests.both(requests))}>
+        // It's hidden from the pod's name, which a screen reader would otherwise repeat every second.
+        <span data-requests={outcome} title={say(podRequests.both(requests))} aria-hidden="true">
           {count}
         </span>
       )}

@@ -216,7 +216,6 @@ function ServiceHandle({ line, rect, color }: LineProps & { readonly rect: Rect 
       className={css.handle}
       style={{ ...styleOf(rect), ...colored(color) }}
       title={description}
-      aria-label={description}
       data-thing={id}
       data-empty={isEmpty}
       data-broken={problem !== undefined}
