@@ -169,7 +169,7 @@ test("a row's buttons are found by hovering and from a pod, and stay under the p
   await expect(more).toBeVisible();
 
   await terrarium.pods('ready', 'default/hello-').first().click();
-  await page.getByRole('button', { name: 'Scale hello…' }).click();
+  await page.locator('[data-inspector]').getByRole('button', { name: 'Scale' }).click();
   await expect(page.locator('[data-row-action="new-version"]')).toBeVisible();
   await more.hover();
 
