@@ -303,8 +303,7 @@ function FenceView({ fence, width }: { readonly fence: PolicyBoundary; readonly 
         tabIndex={-1}
         data-object={policy.ref}
         data-thing={policy.id}
-        title={words[0]}
-        aria-description={`NetworkPolicy ${policy.name}: ${words[0]}`}
+        title={`NetworkPolicy ${policy.name}: ${words[0]}`}
       >
         <KindIcon kind="NetworkPolicy" />
         {fitting(words, width - 24, (text) => measure(text, 'tag'))}

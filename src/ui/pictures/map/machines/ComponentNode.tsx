@@ -125,8 +125,7 @@ export function Component({ machine, program, width, height, isAnyInstance }: Co
         data-light={light}
         data-acting={light === 'lit' || undefined}
         data-chosen={isChosen}
-        title={`${name}: ${state}`}
-        aria-description={say(uiLabels['process.label']({ name, machine, state }))}
+        title={say(uiLabels['process.label']({ name, machine, state }))}
       >
         <Face {...face} />
       </button>
@@ -288,7 +287,7 @@ function OutsideMachine({ name, width }: { readonly name: string; readonly width
       data-light={light}
       data-acting={light === 'lit' || undefined}
       data-chosen={isChosen}
-      aria-description={say(
+      title={say(
         uiLabels['machine.label']({
           role: say(uiLabels[`role.${job}`]()),
           name,

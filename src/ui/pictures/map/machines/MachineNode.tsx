@@ -107,6 +107,14 @@ function MachineBox({ machine, box }: BoxProps) {
   const usual = zone === 'default' || zone === '' ? say(uiLabels[`role.${role}`]()) : zone;
   const { status, place } = placeStatus(tag, usual, name, box, say);
   const stateWord = tag === undefined || !on ? say(uiLabels[`machine.${state}`]()) : say(tag.text);
+  const description = say(
+    uiLabels['machine.label']({
+      role: say(uiLabels[`role.${role}`]()),
+      name,
+      address,
+      state: stateWord,
+    }),
+  );
   const sizes = {
     '--header': `${box.headerHeight}px`,
     '--indent': `${Math.min(12, box.w * 0.08)}px`,
@@ -137,15 +145,7 @@ function MachineBox({ machine, box }: BoxProps) {
             data-thing={`machine:${name}`}
             translate="no"
             data-state={state}
-            title={`${name} · ${address}${on ? '' : ` · ${say(noPowerText)}`}`}
-            aria-description={say(
-              uiLabels['machine.label']({
-                role: say(uiLabels[`role.${role}`]()),
-                name,
-                address,
-                state: stateWord,
-              }),
-            )}
+            title={on ? description : `${description} · ${say(noPowerText)}`}
           >
             <b>{titleOf(name, box)}</b>
             {place === 'plate' && <small data-tone={tag?.tone}>{status}</small>}

@@ -88,8 +88,7 @@ export const Pod = memo(function Pod(props: PodProps) {
         (form === 'card' || form === 'roomy' || look === 'pending' || look === 'creating')
       }
       style={{ width: w, height: h, transform: `translate(${x}px, ${y}px)`, ...colored(color) }}
-      aria-description={[label, ...facts].join('. ')}
-      title={isOld ? `${label} (${say(notes.old())})` : label}
+      title={[isOld ? `${label} (${say(notes.old())})` : label, ...facts].join('. ')}
     >
       {form === 'roomy' ? <RoomyFace {...props} /> : <Face {...props} hasIcon={hasIcon} />}
     </button>
