@@ -1,5 +1,5 @@
 // Tests that a JavaScript error in a simulated program is reported as a bug in Terrarium.
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { takeBugs } from '#kernel/bugs.ts';
 import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
 
@@ -8,10 +8,10 @@ it('names the program and its error in Problems, and keeps the cluster running',
   bench.run('kubectl create configmap kept');
 
   // A program's write to a file calls this, so the error is thrown inside that program.
-  vi.spyOn(bench.live.scene.files, 'put').mockImplementation((_machine, path) => {
+  bench.live.world.onFile((_machine, path) => {
     if (path.endsWith('/trap')) throw new TypeError('injected');
   });
-  bench.attempt('touch trap');
+  expect(bench.attempt('touch trap')).toMatchObject({ exitCode: 1, errors: 'injected\n' });
   expect(takeBugs().map(String)).toEqual(['TypeError: injected']);
 
   const { problems, health } = bench.apps();
