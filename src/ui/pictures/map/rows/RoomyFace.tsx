@@ -18,7 +18,9 @@ const padding = 18;
 const gap = 6;
 const chipPadding = 14;
 /** From this height, a count that has no room beside the address goes below it. */
-const stackingHeight = 80;
+const stackingHeight = roomyHeights[0];
+/** A count of failures is bold, on a pill. */
+const pillPadding = 8;
 const timerWidths = { words: 104, time: 42 };
 
 interface FaceProps {
@@ -109,8 +111,10 @@ function LastLine({ pod, room, word, mayStack }: LineProps) {
 
   const outcome = requests?.isFailing ? 'failed' : 'answered';
   const count = requests && say(podRequests[outcome]({ count: requests[outcome] }));
+  const widthOf = (text: string) =>
+    outcome === 'failed' ? measure(text, true) + pillPadding : measure(text);
   // The estimate is generous by about the gap.
-  const fitsBoth = count === undefined || mayStack || measure(count) <= rest + gap;
+  const fitsBoth = count === undefined || mayStack || widthOf(count) <= rest + gap;
 
   return (
     <span className={css.line} data-may-stack={mayStack && !wait}>
