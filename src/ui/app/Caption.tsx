@@ -27,6 +27,7 @@ import { ChapterNumber } from '../design/ChapterNumber.tsx';
 import { podVerdict } from '#scene/model/facts/verdicts.ts';
 import { beatTitle } from '#scene/tell/story/beats.ts';
 import { subjectOfCaption } from './caption-subject.ts';
+import { describeOutage, describeUnnoticed } from './outage-title.ts';
 import { chapterOfStep } from './open-chapter.ts';
 import { LostWorkerControls, useLostWorkerSentence } from './LostWorker.tsx';
 import { countServingPods, describeServingPods } from './running-title.ts';
@@ -229,6 +230,14 @@ function PlayingSentence({ isTitle }: { readonly isTitle: boolean }) {
   );
 }
 
+function useTitleText(isTitle: boolean, describe: typeof describeOutage): string | undefined {
+  const say = useSay();
+  return useScene((scene) => {
+    const sentence = isTitle ? describe(scene) : undefined;
+    return sentence && say(sentence);
+  });
+}
+
 function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTitle: boolean }) {
   const say = useSay();
   const motion = useStory((state) => state.motion);
@@ -246,8 +255,13 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
   const isSkipping = useRun((run) => run.isSkipping);
   const isToldByCard = useIsToldByCard();
   const keepsChapter = useKeepsChapter(isTitle);
-  const lostWorker = useLostWorkerSentence();
+  const counted = useLostWorkerSentence();
+  const unnoticed = useTitleText(isTitle, describeUnnoticed);
+  const lostWorker = counted ? say(counted) : unnoticed;
+  const outage = useTitleText(isTitle, describeOutage);
 
+  // A fault's story stays open until its repair.
+  const isFaultTold = motion?.line === '' && latest !== undefined;
   const sentence = recovery?.sentence ?? result ?? latest?.sentence;
   const subject = subjectOfCaption({
     isPlayingChapter: isReplay && (motion?.hop ?? latest) !== undefined,
@@ -258,13 +272,16 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
     isToldByCard,
     hasCountdown: wait !== undefined,
     hasLostWorker: lostWorker !== undefined,
+    hasOutage: outage !== undefined,
+    isTitle,
     hasResult: sentence !== undefined && !isFromEarlierStep,
-    isAtRest: !isSkipping && (motion === undefined || motion.isOver),
+    isAtRest: !isSkipping && (motion === undefined || motion.isOver || (isTitle && isFaultTold)),
     hasRoomForHint: hasHint,
   });
 
   if (subject === 'chapter') return <PlayingSentence isTitle={isTitle} />;
-  if (subject === 'lost-worker') return lostWorker && <Headline text={say(lostWorker)} isSpoken />;
+  if (subject === 'lost-worker') return lostWorker && <Headline text={lostWorker} isSpoken />;
+  if (subject === 'outage') return outage && <Headline text={outage} />;
   if (subject === 'result') return sentence && <CaptionSentence text={say(sentence)} />;
   if (subject === 'countdown' && wait !== undefined)
     return (

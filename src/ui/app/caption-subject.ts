@@ -12,8 +12,12 @@ export interface Situation {
   /** The lesson's card has a question or a result. */
   readonly isToldByCard: boolean;
   readonly hasCountdown: boolean;
-  /** The title has a lost worker's countdown. */
+  /** The title has a lost worker's countdown, or says why there is none. */
   readonly hasLostWorker: boolean;
+  /** The title can say which part of the cluster is down. */
+  readonly hasOutage: boolean;
+  /** It's above the picture, where it leaves a gap if it has no words. */
+  readonly isTitle: boolean;
   /** The latest change has a sentence, and it isn't from an earlier step of the lesson. */
   readonly hasResult: boolean;
   /** No change is under way, and no time is being skipped. */
@@ -21,7 +25,7 @@ export interface Situation {
   readonly hasRoomForHint: boolean;
 }
 
-type Subject = 'chapter' | 'lost-worker' | 'countdown' | 'result' | 'hint';
+type Subject = 'chapter' | 'lost-worker' | 'outage' | 'countdown' | 'result' | 'hint';
 
 export function subjectOfCaption(situation: Situation): Subject | undefined {
   const { hasActivity, isInLesson, hasCountdown, isAtRest } = situation;
@@ -33,7 +37,9 @@ export function subjectOfCaption(situation: Situation): Subject | undefined {
   if (hasActivity && !isInLesson) {
     if (situation.hasLostWorker) return 'lost-worker';
     if (situation.keepsChapter) return 'chapter';
-    return isAtRest && !hasCountdown ? 'hint' : undefined;
+    if (situation.hasOutage) return 'outage';
+    if (hasCountdown) return situation.isTitle ? 'countdown' : undefined;
+    return isAtRest ? 'hint' : undefined;
   }
 
   if (hasCountdown) return 'countdown';

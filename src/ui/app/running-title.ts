@@ -18,7 +18,7 @@ const texts = defineTexts('running', {
 /** Long enough for each of a dozen pods to get one of a few requests per second. */
 const recentMs = 15_000;
 
-/** Undefined unless one Service has visitors, all of its pods are Ready, and the requests succeed. */
+/** Undefined unless one Service has visitors, all of its pods that stay are Ready, and the requests succeed. */
 export function countServingPods({ traffic, objects, pods, requests }: SceneState) {
   const [client, other] = [...traffic.values()].filter(({ ratePerSecond }) => ratePerSecond > 0);
   if (client === undefined || other !== undefined || failedPercent(client) !== 0) return undefined;
@@ -27,7 +27,9 @@ export function countServingPods({ traffic, objects, pods, requests }: SceneStat
   const service = [...objects.values()].find(
     (each) => each.kind === 'Service' && each.namespace === namespace && each.name === name,
   );
-  const own = [...pods.values()].filter((pod) => selects(service, pod));
+  const own = [...pods.values()].filter(
+    (pod) => selects(service, pod) && pod.mark !== 'terminating',
+  );
   const sinceMs = (client.seconds.at(-1)?.atMs ?? 0) - recentMs;
   const reached = own.filter(
     ({ id }) => (requests.get(requestsIdOf(id))?.answeredMs ?? -Infinity) >= sinceMs,
