@@ -60,6 +60,9 @@ export default defineConfig({
     // Test files share a process, so the cluster's thousand modules are loaded and warmed up once
     // rather than once per file.
     isolate: false,
+    // A shared server would hand a file that it has transformed for one project to another, which
+    // loads that file natively too. A test would then see a second copy of the module's state.
+    sharedViteServer: false,
     maxWorkers: Math.min(availableParallelism(), Math.ceil(totalmem() / bytesPerWorker)),
     coverage: {
       include: ['src/**/*.ts'],
