@@ -83,6 +83,23 @@ describe('a call to a database', () => {
     expect(asked(withApp(site(), 'api', names('db')))).toEqual([
       'Does web call api? Yes=api | No=none',
     ]));
+  describe('between two entrances', () => {
+    const exposed = (given: LiteralCluster, name: string, nodePort: number) =>
+      given.service(name, { type: 'NodePort', ports: [{ port: 80, protocol: 'TCP', nodePort }] });
+
+    const both = (web: WorkloadParts) => {
+      const given = withDatabase(cluster().controlPlane())
+        .workload('web', { ...standIn, ...web })
+        .workload('api', { ...standIn, ...names('db') });
+
+      return exposed(exposed(given, 'web', 30080), 'api', 30081);
+    };
+
+    it('may go through the one that has the data', () =>
+      expect(asked(both({}))).toEqual(['Does web call api? Yes=api | No=none']));
+    it("isn't suspected if each has its own way to the data", () =>
+      expect(asked(both(names('db')))).toEqual([]));
+  });
   it('is one of at most three questions', () =>
     expect(
       asked(['a', 'b', 'c'].reduce((given, name) => withApp(given, name), site())),

@@ -146,11 +146,15 @@ function askCalls(app: Application, served: readonly Served[]): CallsQuestion[] 
     const isCalled = (callee: Workload) =>
       seen.includes(callee) ||
       calls.some(({ to, basis }) => to === callee && !(isBlank && basis === 'declared'));
+    // A backend may have an entrance of its own, as an API behind the same Ingress has.
+    const isFrontend = isEntrance(workload) && !leadsToData(workload);
+    const mayBeCalled = (callee: Workload) =>
+      !isEntrance(callee) || (isFrontend && leadsToData(callee));
     const isOpen = (callee: Workload) =>
       callee !== workload &&
       !isCalled(callee) &&
       !calls.some(({ from, to }) => from === callee && to === workload) &&
-      (databases.includes(callee) || (isApp(callee) && !isEntrance(callee)));
+      (databases.includes(callee) || (isApp(callee) && mayBeCalled(callee)));
 
     const open = served.filter(
       ({ service, workloads }) =>
