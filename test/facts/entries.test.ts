@@ -113,7 +113,7 @@ it('says that a database came back empty, and never advises a second one', () =>
   expect(down.health).toBe(`All api requests fail: ${node.slice(0, 2)} is powered off`);
   expect(down.rows).toEqual([
     expect.stringMatching(
-      /^api: Down \(1:10 so far\) api depends on db. db’s only serving pod .* will be lost with the pod.$/,
+      /^api: Down \(1:10 so far\) api calls db. db’s only serving pod .* will be lost with the pod.$/,
     ),
   ]);
   expect(down.rules).toContain('data-not-persisted');
@@ -213,12 +213,36 @@ it('traces a lost DNS record and a failing probe back to the database’s node',
 
   const down = after(110, 'off w2-k8s');
   expect(down.rows).toEqual([
-    expect.stringMatching(/^site: Down until w2 returns .* site depends on db/),
+    expect.stringMatching(/^site: Down until w2 returns .* site calls db/),
     expect.stringMatching(/^blog: Down until w2 returns .* blog stopped being Ready without mysql/),
   ]);
   expect(down.costs).toEqual(['site']);
   expect(down.places).toContain('Service db (no endpoints)');
   expect(down.quoted).not.toMatch(/timeoutSeconds|tolerationSeconds/);
+});
+
+it('links an app to the workload that is down, and says if it only assumes that the app needs it', () => {
+  const { bench, after } = open();
+  const env = [{ name: 'CACHE_HOST', value: 'cache' }];
+  const [lost, kept] = ['w2-k8s', 'w1-k8s'].map((nodeName) => ({ pod: { nodeName } }));
+  bench.run('kubectl create namespace idle');
+  for (const namespace of ['default', 'idle']) {
+    bench.apply(workload('cache', { image: 'nginx' }, lost), namespace);
+    // nginx ignores the variable, so it answers without the cache.
+    bench.apply(workload('web', { image: 'nginx', env }, kept), namespace);
+    bench.run(`kubectl -n ${namespace} expose deploy web cache --port=80`);
+  }
+
+  after(30);
+  after(5, 'traffic web.default:80 2');
+
+  expect(after(30, 'off w2-k8s').rows.toSorted()).toEqual([
+    expect.stringMatching(/^default.web: Partly down .* web calls cache. cache’s only/),
+    expect.stringMatching(/^idle.web: Down .* This assumes that web can’t work without cache./),
+  ]);
+  expect(after(60, 'on w2-k8s').rows).toContainEqual(
+    expect.stringMatching(/^default.web: Was partly down .* web calls cache. cache’s only/),
+  );
 });
 
 it('joins the workloads behind one host, and sees the hostPath behind a claim', () => {

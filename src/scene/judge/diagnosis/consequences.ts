@@ -11,8 +11,8 @@ const texts = defineTexts('consequence', {
     other: 'Services `{{names}}` have no ready endpoints',
   },
   callers: {
-    one: '`{{names}}` is configured to depend on it',
-    other: '`{{names}}` are configured to depend on it',
+    one: '`{{names}}` is configured to call it, directly or indirectly',
+    other: '`{{names}}` are configured to call it, directly or indirectly',
   },
   rollout: 'The rollout of `{{names}}` hasn’t finished, and old pods are still serving',
 });

@@ -5,7 +5,7 @@ import type { Application, Workload } from '../../model/application.ts';
 import { findDatabaseStorage, losesData } from '../../model/apps/database-storage.ts';
 import { possibleCallersOf } from '../../model/apps/questions.ts';
 import { appOfOne, userAppsOf } from '../../model/apps/user-apps.ts';
-import type { Backends, Dependency, UserApp } from '../../model/apps/user-apps.ts';
+import type { UserApp } from '../../model/apps/user-apps.ts';
 import { refOf } from '../../model/catalog.ts';
 import { factsOf } from '../../model/facts/facts.ts';
 import { recordOf, workloadState } from '../../model/facts/workload-state.ts';
@@ -14,6 +14,7 @@ import { lengthOf, type Interval } from '../../record/request-counts.ts';
 import type { Visits } from '../../record/visits.ts';
 import { findDowntimes, type DowntimeSources } from '../availability/downtime.ts';
 import { findKeptConnections } from '../diagnosis/kept-connections.ts';
+import { usualWindowMs } from '../diagnosis/visitors.ts';
 import { adviseOnPods, type Advice } from '../settings/advice.ts';
 import { findDataFate, isLoss, type DataFate } from './data-fate.ts';
 import { findOutage, findPin, nodeOf, outageKinds } from './workload-outage.ts';
@@ -54,8 +55,9 @@ export interface AppVerdict {
   readonly isPartial?: boolean;
   /** The one that keeps or kept the app down the longest. */
   readonly cause?: Casualty;
-  /** The calls to that one, and those of their callers that stopped serving without it. */
-  readonly calls?: readonly Dependency[];
+  /** The calls to that one. `isAssumed` means that nothing has shown whether the caller works without it. */
+  readonly calls?: readonly { readonly caller: Workload; readonly isAssumed: boolean }[];
+  /** Those of its callers that stopped serving without it. */
   readonly followers?: readonly Casualty[];
   /** Stand-ins about which the user hasn't said whether they call it. We assume that they don't. */
   readonly possibleCallers?: readonly Workload[];
@@ -137,16 +139,15 @@ function withDependents(
   return failing;
 }
 
-/** Whether an entrance's visitors mostly got answers. That counts for more than what its settings name. */
-function wasAnswering({ visits }: VerdictSources, { service }: Backends, during: Interval) {
-  const visited = visits.all.find(
-    (each) => refOf('Service', each.namespace, each.name) === service,
-  );
-  // Counts are kept by the second, and the first one has answers from before the loss.
-  const { ok = 0, failed = 0 } =
-    visited?.counts.between({ ...during, fromMs: during.fromMs + 1000 }) ?? {};
+/** What each entrance's visitors got. That counts for more than what its settings name. */
+function countAnswers({ visits }: VerdictSources, { entrances }: UserApp, during: Interval) {
+  return entrances.map(({ service, workloads }) => {
+    const visited = visits.all.find(
+      (each) => refOf('Service', each.namespace, each.name) === service,
+    );
 
-  return ok > failed;
+    return { workloads, ok: 0, failed: 0, ...visited?.counts.between(during) };
+  });
 }
 
 function findWaitingClient({ nodes, now }: NodeLoss, { ref }: Workload): string | undefined {
@@ -220,8 +221,9 @@ function judgeApp(loss: NodeLoss, sources: VerdictSources, app: UserApp): AppVer
   if (cause === undefined) return judgeSurvivor(loss, app);
 
   const { workload, downtime = { fromMs: loss.now.atMs, toMs: loss.now.atMs } } = cause;
-  const spared = app.entrances
-    .filter((each) => wasAnswering(sources, each, downtime))
+  // Counts are kept by the second, and the first one has answers from before the loss.
+  const spared = countAnswers(sources, app, { ...downtime, fromMs: downtime.fromMs + 1000 })
+    .filter(({ ok, failed }) => ok > failed)
     .flatMap(({ workloads }) => workloads);
   const dependents = withDependents(app, [workload], spared);
   const followers = [...dependents]
@@ -238,6 +240,8 @@ function judgeApp(loss: NodeLoss, sources: VerdictSources, app: UserApp): AppVer
   const stillDown = suspects.filter(({ outage }) => outage);
   const down = (stillDown.length > 0 ? stillDown : suspects).map((each) => each.workload);
   const failing = withDependents(app, down, spared);
+  const lately = { ...downtime, fromMs: downtime.fromMs - usualWindowMs };
+  const hasVisitors = countAnswers(sources, app, lately).some(({ ok, failed }) => ok + failed > 0);
 
   return {
     app,
@@ -245,9 +249,13 @@ function judgeApp(loss: NodeLoss, sources: VerdictSources, app: UserApp): AppVer
     downMs: isDown && toMs < loss.now.atMs ? undefined : toMs - downtime.fromMs,
     isPartial: app.entrances.some(({ workloads }) => workloads.some((each) => !failing.has(each))),
     cause,
-    calls: app.dependencies.filter(
-      (each) => each.workloads.includes(workload) && dependents.has(each.caller),
-    ),
+    calls: app.dependencies
+      .filter((each) => each.workloads.includes(workload))
+      .filter(({ caller, isGuessed }) => dependents.has(caller) || !isGuessed)
+      .map(({ caller, isGuessed }) => ({
+        caller,
+        isAssumed: dependents.has(caller) && (isGuessed || !hasVisitors),
+      })),
     followers,
     possibleCallers: possibleCallersOf(loss.before.application(), workload),
     others,

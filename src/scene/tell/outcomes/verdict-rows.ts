@@ -36,7 +36,7 @@ const states = defineTexts('verdict.state', {
 });
 
 const reasons = defineTexts('verdict.reason', {
-  depends: { one: '{{names}} depends on {{name}}.', other: '{{names, and}} depend on {{name}}.' },
+  depends: { one: '{{names}} calls {{name}}.', other: '{{names, and}} call {{name}}.' },
   mayDepend: 'This assumes that {{names, and}} can’t work without {{name}}.',
   unknown:
     'Its callers are unknown, and this assumes that {{names, workloads}} can work without it.',
@@ -136,7 +136,7 @@ function* describeCause(
     waitingClient,
   } = verdict;
   const { name, kind, object } = workload;
-  const known = calls.filter(({ isGuessed }) => !isGuessed);
+  const known = calls.filter(({ isAssumed }) => !isAssumed);
 
   if (followers.length > 0)
     yield reasons.followed({ ...namesOf(followers.map((each) => each.workload)), name });

@@ -98,7 +98,7 @@ export const askedErrors: readonly AskedError[] = [
       'superuser password is not specified',
       'POSTGRES_PASSWORD',
       'Service `web` has no ready endpoints',
-      '`shop` is configured to depend',
+      '`shop` is configured to call',
     ],
   },
   {
@@ -308,7 +308,7 @@ export const askedErrors: readonly AskedError[] = [
     manifest: nginx() + service('port: 80', 'wbe') + caller,
     symptom: call(/refused/),
     rule: 'selector-finds-nothing',
-    shows: ['app=wbe', 'app=web', '`caller` is configured to depend'],
+    shows: ['app=wbe', 'app=web', '`caller` is configured to call'],
   },
   {
     name: 'closed-port',

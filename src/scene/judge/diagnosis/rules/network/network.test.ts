@@ -43,7 +43,7 @@ describe("a Service's selector", () => {
     ).toMatchInlineSnapshot(`
       "broken selector-finds-nothing: Service web has no endpoints
       Service \`web\` selects \`app=wbe\`, but the \`web\` pods have \`app=web\`.
-      consequences: \`client\` is configured to depend on it
+      consequences: \`client\` is configured to call it, directly or indirectly
       at: Service/team/web spec.selector against Deployment/team/web spec.template.metadata.labels
       run: kubectl describe service web -n team; kubectl get pods --show-labels -n team
       close-up: service Service/team/web
@@ -490,7 +490,7 @@ describe('a NetworkPolicy', () => {
       .toMatchInlineSnapshot(`
         "broken policy-misses-port: A NetworkPolicy allows the wrong port for web
         NetworkPolicy \`fence\` allows port \`80\`, which Service \`web\` exposes. Policies apply to the pod’s port, which is \`8080\`.
-        consequences: \`client\` is configured to depend on it
+        consequences: \`client\` is configured to call it, directly or indirectly
         at: NetworkPolicy/team/fence spec.ingress.0.ports.1.port against Service/team/web spec.ports
         affects: Service/team/web
         run: kubectl describe networkpolicy fence -n team
