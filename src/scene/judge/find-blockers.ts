@@ -141,7 +141,7 @@ function isUnreconciled({ workload = '', object, data }: Effect<'write'>, now: S
   if (kind === 'Pod') {
     if (object === workload || data.action !== 'delete') return false;
 
-    const owner = now.application().workloads.find(({ ref }) => ref === workload);
+    const owner = now.application().workload(workload);
     const active = owner?.pods.filter((pod) => isActive(pod.object)).length ?? 0;
     return active < Number(valueAt(owner?.object, ['spec', 'replicas']) ?? 0);
   }
@@ -214,7 +214,7 @@ function* tasksOfReplicas({ object, data }: Effect<'write'>, now: Snapshot): Ite
   const awaitsStart = isSame('spec', 'template') || data.object.kind === 'StatefulSet';
 
   const app = now.application();
-  const workload = app.workloads.find(({ ref }) => ref === object);
+  const workload = app.workload(object);
   if (workload === undefined) return;
 
   // A Deployment replaces its old pods without waiting for their node.

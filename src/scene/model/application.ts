@@ -101,6 +101,12 @@ export const isReady = ({ object }: Entry<Pod>): boolean =>
 export const hasEnded = ({ object }: Entry<Pod>): boolean => podState.isTerminal(object);
 /** Whether the pod hasn't terminated and isn't being deleted. */
 export const isAlive = ({ object }: Entry<Pod>): boolean => podState.isActive(object);
+/** The condition in which the scheduler says why no node fits, if none does. */
+export const unschedulableOf = ({ object }: Entry<Pod>) =>
+  object.status?.conditions?.find(({ reason }) => reason === 'Unschedulable');
+/** The statuses of all of a pod's containers, init containers first. */
+export const statusesOfPod = ({ status }: Pod) =>
+  (status?.initContainerStatuses ?? []).concat(status?.containerStatuses ?? []);
 /** The creation time in milliseconds since 1970, or 0 if the object has none. */
 export const createdMs = ({ object }: Entry): number =>
   parseTime(object.metadata.creationTimestamp) ?? 0;
@@ -207,6 +213,9 @@ export class Application {
     return listed ?? this.readWorkload(entry, template)[0];
   }
 
+  workload(ref: Ref | undefined): Workload | undefined {
+    return this.workloads.find((each) => each.ref === ref);
+  }
   workloadsIn(namespace: string): readonly Workload[] {
     return this.byNamespace.get(namespace) ?? [];
   }
@@ -253,6 +262,18 @@ export class Application {
   serviceNamed(target: string): Entry<Service> | undefined {
     const [name = '', namespace = 'default'] = parseAddress(target).host.split('.');
     return /^\d/.test(name) ? this.serviceAt(target) : this.catalog.get('Service', namespace, name);
+  }
+
+  /** The Service with this `namespace/name`. */
+  service(key: string | undefined): Entry<Service> | undefined {
+    return this.catalog.find(`Service/${key}`) as Entry<Service> | undefined;
+  }
+
+  /** The Services that select a workload. */
+  servicesOf(workload: Workload): readonly Entry<Service>[] {
+    return this.catalog
+      .list('Service', workload.namespace)
+      .filter((service) => this.selectedBy(service).includes(workload));
   }
 
   /** The endpoints in the Service's EndpointSlices that get traffic. */

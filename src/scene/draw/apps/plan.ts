@@ -113,9 +113,7 @@ export function planGraph(app: Application, objects: readonly ApiObject[]): AppG
     planned.has(item.ref) ? { ...item, planned: planned.get(item.ref) } : item;
 
   function withPlannedPods(card: Card): Card {
-    const [before, next] = [app, after].map(({ workloads }) =>
-      workloads.find(({ ref }) => ref === card.ref),
-    );
+    const [before, next] = [app.workload(card.ref), after.workload(card.ref)];
     if (card.planned === undefined || next === undefined || card.kind === 'CronJob') return card;
 
     const wanted = objects.find(

@@ -1,8 +1,8 @@
 // What the map shows beyond the scene's records: the facts of its layer, and of its open rows.
 import type { Sentence } from '#text/text.ts';
-import type { Pod } from '#api/generated/core-v1.ts';
+import { append } from '#lib/collections.ts';
 import type { ElementId } from '../../tell/story/story.ts';
-import { isAlive, isOwn, isReady } from '../../model/application.ts';
+import { isAlive, isOwn, isReady, unschedulableOf } from '../../model/application.ts';
 import type { Application, Workload } from '../../model/application.ts';
 import type { Entry } from '../../model/catalog.ts';
 import { namespaceId, rowId, type Focus, type LayerName } from './focus.ts';
@@ -55,11 +55,8 @@ export function rowIdOf({ kind, namespace, name, object }: Workload): ElementId 
   return isOwned ? rowId(owner.kind, namespace, owner.name) : rowId(kind, namespace, name);
 }
 
-const refusalOf = ({ object }: Entry<Pod>) =>
-  object.status?.conditions?.find(({ reason }) => reason === 'Unschedulable');
-
 function waitingOf({ pods }: Workload, layer: Layer, view: LayerView): Waiting | undefined {
-  const waiting = pods.filter((pod) => isAlive(pod) && refusalOf(pod) !== undefined);
+  const waiting = pods.filter((pod) => isAlive(pod) && unschedulableOf(pod) !== undefined);
   const newest = waiting.at(-1);
   if (newest === undefined) return undefined;
 
@@ -67,7 +64,7 @@ function waitingOf({ pods }: Workload, layer: Layer, view: LayerView): Waiting |
     .list('Node')
     .slice(0, maxNodes)
     .map((node) => [node.name, layer.waiting?.(newest, node, view) ?? []]);
-  const message = refusalOf(newest)?.message?.replace(/\s*(no new claims|preemption:).*/, '');
+  const message = unschedulableOf(newest)?.message?.replace(/\s*(no new claims|preemption:).*/, '');
 
   return {
     pods: waiting.map(({ id }) => id),
@@ -115,8 +112,7 @@ export function describeMap(app: Application, question: MapQuestion): MapDetails
   const byRow = new Map<ElementId, Workload[]>();
   for (const workload of app.workloads) {
     const id = rowIdOf(workload);
-    if (subject.includes(id) || isShown(workload))
-      byRow.set(id, [...(byRow.get(id) ?? []), workload]);
+    if (subject.includes(id) || isShown(workload)) append(byRow, id, workload);
   }
 
   const rows = [...byRow].map(([id, all]) => [

@@ -17,9 +17,8 @@ export interface DowntimeSources {
 
 function isServedByFacts(workload: Ref, moment: Snapshot): boolean {
   const app = moment.application();
-  return app.workloads.some(
-    (each) => each.ref === workload && !workloadState(app, each).isUnserved,
-  );
+  const found = app.workload(workload);
+  return found !== undefined && !workloadState(app, found).isUnserved;
 }
 
 /** The outages that began within `period`, up to `now`, oldest first. */

@@ -52,13 +52,12 @@ function isRollingOut(app: Application, workload: Workload): boolean {
 export function findConsequences(app: Application, refs: readonly Ref[]): readonly Sentence[] {
   const dead = findDeadServices(app, refs);
   const failing = new Set(dead);
-  const callers = new Set<Application['workloads'][number]>();
+  const callers = new Set<Workload>();
   // Iterating over a Set also visits items added during the loop.
   for (const service of failing)
     for (const caller of app.callersOf(service)) {
       if (!refs.includes(caller.ref)) callers.add(caller);
-      for (const next of app.catalog.list('Service', caller.namespace))
-        if (app.selectedBy(next).includes(caller)) failing.add(next);
+      for (const next of app.servicesOf(caller)) failing.add(next);
     }
 
   const emptied = dead.filter(({ ref }) => !refs.includes(ref));

@@ -19,7 +19,7 @@ import { terrariumBug } from './cluster-rules/terrarium-bug.ts';
 import { isAboutCall, problemOf } from './find-problems.ts';
 import { reachedStoppedPod } from './lost-requests.ts';
 import { describePlace } from './place-words.ts';
-import { isBeingDeleted, isClusterProblem, type Problem } from './problem.ts';
+import { isBeingDeleted, isClusterProblem, names, type Problem } from './problem.ts';
 import { sendsRealRequests } from './routes.ts';
 import { describeFailures, keepsFailing, lostRequestsTo, visitedApps } from './visitors.ts';
 import { usualWindowMs, type VisitedApp } from './visitors.ts';
@@ -79,9 +79,6 @@ function isUnwell(app: Application, pod: Entry<Pod>): boolean {
   return !factsOf(app).isServing(record) || hasJustRestarted;
 }
 
-const names = ({ places, affects }: Problem, refs: readonly (Ref | undefined)[]): boolean =>
-  places.some(({ object }) => refs.includes(object)) || affects.some((ref) => refs.includes(ref));
-
 /** The problem that explains why requests stop there. The most direct evidence comes first. */
 function explain(app: Application, problems: readonly Problem[], stop: Stop): Problem | undefined {
   const { place } = stop;
@@ -137,7 +134,7 @@ function mayHoldUp(problem: Problem, { object }: Entry<Pod>, workloads: readonly
 
 /** A stand-in calls whatever looks like a host in its settings, which the real program may not need. */
 function describeGuess(app: Application, { caller, service }: Stop): Sentence | undefined {
-  const workload = app.workloads.find(({ ref }) => ref === caller);
+  const workload = app.workload(caller);
   if (workload === undefined || sendsRealRequests(app, workload.pods.at(-1))) return undefined;
 
   const call = app.callsOf(workload).find((each) => each.service?.ref === `Service/${service}`);

@@ -213,7 +213,7 @@ interface Found extends Finding {
 
 /** Whether the object is a workload whose pods are all ready, and have never been restarted. */
 function isWorking(app: Application, { ref }: Finding['about']): boolean {
-  const workload = app.workloads.find((each) => each.ref === ref);
+  const workload = app.workload(ref);
   if (workload === undefined || workloadState(app, workload).health !== 'ready') return false;
 
   const statuses = workload.pods.flatMap(({ object }) => object.status?.containerStatuses ?? []);
@@ -424,7 +424,7 @@ function withEffect(cause: Found, effect: Found): Found {
 
 /** Whatever keeps a workload's new pods from working, its rollout's settings decide what that costs. */
 function settingsOf(app: Application, { about, level, settings = [] }: Found): Problem['settings'] {
-  const workload = app.workloads.find(({ ref }) => ref === about.ref);
+  const workload = app.workload(about.ref);
   const ofRollout = workload && level === 'broken' ? ofUnfinishedRollout(app, workload) : [];
   return withoutRepeats([...settings, ...ofRollout]);
 }
@@ -457,7 +457,7 @@ function toProblem(app: Application, found: Found, all: readonly Found[] = []): 
     places: [{ object: about.ref, field }, ...(against === undefined ? [] : [against])],
     affects: found.affects ?? [],
     explainedPods: found.explainedPods,
-    commands: found.commands ?? [describe(about)],
+    commands: found.commands ?? [describe(found.pod ?? about)],
     why,
     lesson: rule.lesson,
     install,

@@ -1,7 +1,7 @@
 // Finds the error that a problem about the user's objects should quote, if its rule has quoted none.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findErrorLine } from '../../model/apps/pod-interior.ts';
-import { isReady, type Application } from '../../model/application.ts';
+import { isReady, statusesOfPod, type Application } from '../../model/application.ts';
 import type { Entry } from '../../model/catalog.ts';
 import {
   livePods,
@@ -27,8 +27,7 @@ function* warningOf(app: Application, entry: Entry, over?: string): Iterable<Evi
 }
 
 function* errorsOfPod(app: Application, pod: Entry<Pod>): Iterable<Evidence> {
-  const { spec, status: { initContainerStatuses = [], containerStatuses = [] } = {} } = pod.object;
-  for (const status of [...initContainerStatuses, ...containerStatuses]) {
+  for (const status of statusesOfPod(pod.object)) {
     const { reason, message } = status.state?.waiting ?? {};
     if (message && reason !== 'CrashLoopBackOff') yield { source: 'status', text: message };
 
@@ -40,7 +39,11 @@ function* errorsOfPod(app: Application, pod: Entry<Pod>): Iterable<Evidence> {
     if (text !== undefined) yield { source: 'log', text };
   }
 
-  yield* warningOf(app, pod, spec.nodeName === undefined ? undefined : 'FailedScheduling');
+  yield* warningOf(
+    app,
+    pod,
+    pod.object.spec.nodeName === undefined ? undefined : 'FailedScheduling',
+  );
 }
 
 /** Whether a pod's errors are this finding's own: it names that pod, or no finding does. */

@@ -18,6 +18,8 @@ import {
   createdMs,
   isAlive,
   wantedOf,
+  statusesOfPod,
+  unschedulableOf,
   type Application,
   type ContainerAt,
   type Workload,
@@ -103,8 +105,8 @@ export interface Problem {
 }
 
 /**
- * A rule's finding about one object. Without `commands`, the reader is shown `kubectl describe`. A
- * finding that is not `known` is never reported as broken.
+ * A rule's finding about one object. Without `commands`, the reader is shown `kubectl describe` for
+ * its `pod`, or else its object. A finding that is not `known` is never reported as broken.
  */
 export interface Finding
   extends
@@ -182,21 +184,15 @@ export interface Rule {
   find(app: Application, earlier: readonly Finding[]): Iterable<Finding>;
 }
 
+const partOf =
+  (kind: string) =>
+  (name: string): Finding['about'] => ({ ref: refOf(kind, '', name), kind, namespace: '', name });
+
 /** The subject of a finding about etcd or a control plane component. */
-export const partOfCluster = (name: string): Finding['about'] => ({
-  ref: refOf('Cluster', '', name),
-  kind: 'Cluster',
-  namespace: '',
-  name,
-});
+export const partOfCluster = partOf('Cluster');
 
 /** The subject of a finding about a machine, or about a program on it. */
-export const partOfMachine = (name: string): Finding['about'] => ({
-  ref: refOf('Machine', '', name),
-  kind: 'Machine',
-  namespace: '',
-  name,
-});
+export const partOfMachine = partOf('Machine');
 
 /** Whether a finding is about a node or the control plane, rather than about an application. */
 export const isOfCluster = ({ about }: Finding): boolean =>
@@ -252,6 +248,8 @@ export const livePods = ({ kind, pods }: Workload): readonly Entry<Pod>[] =>
  * retried, if it has failed or keeps failing. One failed attempt is what retries are for.
  */
 export function failingJob(app: Application, workload: Workload): Entry<Job> | undefined {
+  if (!workload.kind.endsWith('Job')) return undefined;
+
   const has = ({ object }: Entry<Job>, type: string) =>
     isConditionTrue(object.status?.conditions, type);
 
@@ -269,7 +267,7 @@ export function failingJob(app: Application, workload: Workload): Entry<Job> | u
 
 /** The latest failed pod of a failing Job, as a list of at most one. */
 function failedAttempt(app: Application, workload: Workload): readonly Entry<Pod>[] {
-  const job = workload.kind.endsWith('Job') ? failingJob(app, workload) : undefined;
+  const job = failingJob(app, workload);
   return workload.pods
     .filter(({ object }) => object.status?.phase === 'Failed')
     .filter(
@@ -318,10 +316,8 @@ export function* containersWhere(
   for (const { workload, witnesses } of witnessesIn(app)) {
     const found = new Set<string>();
     for (const pod of witnesses) {
-      const { spec, status: { initContainerStatuses = [], containerStatuses = [] } = {} } =
-        pod.object;
-
-      for (const status of [...initContainerStatuses, ...containerStatuses]) {
+      const { spec } = pod.object;
+      for (const status of statusesOfPod(pod.object)) {
         if (found.has(status.name) || spec === undefined || !matches(status, pod)) continue;
         found.add(status.name);
 
@@ -341,15 +337,17 @@ export function recentEnd(app: Application, { state, lastState }: ContainerStatu
     : (state?.terminated ?? lastState?.terminated);
 }
 
+/** How often a container has exited. */
+export const countExits = ({ restartCount, state }: ContainerStatus): number =>
+  restartCount + Number(state?.running === undefined);
+
 /** For each workload, a pod that the scheduler can't place, and the scheduler's message. */
 export function* unschedulable(
   app: Application,
 ): Iterable<{ readonly workload: Workload; readonly pod: Entry<Pod>; readonly message: string }> {
   for (const workload of app.workloads)
     for (const pod of livePods(workload)) {
-      const condition = pod.object.status?.conditions?.find(
-        ({ reason }) => reason === 'Unschedulable',
-      );
+      const condition = unschedulableOf(pod);
       if (condition === undefined) continue;
       yield {
         workload,
@@ -392,12 +390,9 @@ export function creationFailure(app: Application, workload: Workload): string | 
 }
 
 /** The problems that lie in one of these objects or affect one. Notes don't count. */
-export const problemsOf = (
-  problems: readonly Problem[],
-  refs: readonly Ref[],
-): readonly Problem[] =>
-  problems
-    .filter(({ level }) => level !== 'note')
-    .filter(({ places, affects }) =>
-      [...places.map(({ object }) => object), ...affects].some((ref) => refs.includes(ref)),
-    );
+export const problemsOf = (problems: readonly Problem[], refs: readonly Ref[]) =>
+  problems.filter((each) => each.level !== 'note' && names(each, refs));
+
+/** Whether a problem lies in one of these objects or affects one. */
+export const names = ({ places, affects }: Problem, refs: readonly (Ref | undefined)[]): boolean =>
+  places.some(({ object }) => refs.includes(object)) || affects.some((ref) => refs.includes(ref));

@@ -6,7 +6,7 @@ import { parseRef, type Entry, type Ref } from '../../model/catalog.ts';
 import { calleesOf } from '../../model/causes/dependencies.ts';
 import { referencesOf, type Field } from '../../model/relations.ts';
 import { arePortsAssumed } from '../../model/ports.ts';
-import type { Finding } from './problem.ts';
+import { isOfCluster, type Finding } from './problem.ts';
 import { failureMs } from '../../model/observations.ts';
 
 /** Whether the pod runs a simulated program. A stand-in only guesses which requests to send. */
@@ -23,23 +23,32 @@ export interface Backend {
   readonly field: Field;
   readonly service: Entry<Service>;
   readonly port: number | string | undefined;
+  /** Where the number is below the backend's `port`. */
+  readonly numberField: Field;
+  readonly weight: number | undefined;
 }
 
-export const backendsOf = memoizeByIdentity(({ catalog }: Application): readonly Backend[] =>
+export const namedBackendsOf = memoizeByIdentity(({ catalog }: Application): readonly Backend[] =>
   [...catalog.list('Ingress'), ...catalog.list('custom')].flatMap((route) =>
     referencesOf(route.object).flatMap(({ field, target, beside: { port, weight } }) => {
       const { kind, namespace, name } = parseRef(target);
       const service = kind === 'Service' ? catalog.get(kind, namespace, name) : undefined;
-      if (service === undefined || weight === 0) return [];
+      if (service === undefined) return [];
       return {
         route,
         field,
         service,
         port: typeof port === 'object' ? (port.number ?? port.name) : port,
+        numberField: typeof port === 'object' ? ['number'] : [],
+        weight,
       };
     }),
   ),
 );
+
+/** Those that get requests. */
+export const backendsOf = (app: Application) =>
+  namedBackendsOf(app).filter(({ weight }) => weight !== 0);
 
 /** Whether a route, a running workload's settings, the visitors or a failed request depends on the Service. */
 export function isRequested(app: Application, service: Entry<Service>): boolean {
@@ -113,3 +122,7 @@ export const provenMs = (
 /** Whether a finding is about one of these objects, or affects one. */
 export const concerns = ({ about, affects = [] }: Finding, refs: ReadonlySet<Ref>): boolean =>
   [about.ref, ...affects].some((ref) => refs.has(ref));
+
+/** Whether an earlier finding, other than a note or a fault of the cluster, concerns one of these objects. */
+export const isExplainedBy = (earlier: readonly Finding[], refs: ReadonlySet<Ref>): boolean =>
+  earlier.some((each) => each.level !== 'note' && !isOfCluster(each) && concerns(each, refs));

@@ -52,10 +52,7 @@ function keepsData(app: Application, workload: Workload): boolean {
 function isReplicable(app: Application, workload: Workload): boolean {
   // With `Recreate`, its author has said that two pods mustn't run at once.
   const mayOverlap = valueAt(workload.object, ['spec', 'strategy', 'type']) !== 'Recreate';
-  const ports = app.catalog
-    .list('Service', workload.namespace)
-    .filter((service) => app.selectedBy(service).includes(workload))
-    .flatMap(({ object }) => object.spec.ports ?? []);
+  const ports = app.servicesOf(workload).flatMap(({ object }) => object.spec.ports ?? []);
 
   return (
     workload.kind === 'Deployment' &&

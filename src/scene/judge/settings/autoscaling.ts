@@ -41,9 +41,10 @@ function ofTargets(autoscaler: Autoscaler): Setting[] {
     if (metric === undefined || used === undefined) return [];
 
     const text = isShare ? texts.utilization : texts.value;
-    return quote(autoscaler, ['spec', 'metrics', index, 'resource', 'target', key], (params) =>
-      text({ ...params, used, resource: metric.name }),
-    );
+    return quote(autoscaler, ['spec', 'metrics', index, 'resource', 'target', key], text, {
+      used,
+      resource: metric.name,
+    });
   });
 }
 

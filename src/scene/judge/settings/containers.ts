@@ -93,9 +93,10 @@ export function ofFatalProbe(source: Source<Pod>, name: string, kind: ProbeKind)
 
   const { periodSeconds: period = 10, initialDelaySeconds: delay = 0 } = probe;
   return [
-    quote(source, [...found.field, `${kind}Probe`, 'failureThreshold'], (params) =>
-      texts.threshold({ ...params, period, delay }),
-    ),
+    quote(source, [...found.field, `${kind}Probe`, 'failureThreshold'], texts.threshold, {
+      period,
+      delay,
+    }),
   ];
 }
 
@@ -105,9 +106,9 @@ export function ofLimit(source: Source<Pod>, name: string, resource: 'cpu' | 'me
   if (found?.container.resources?.limits?.[resource] === undefined) return [];
 
   return [
-    quote(source, [...found.field, 'resources', 'limits', resource], (params) =>
-      texts[resource]({ ...params, container: name }),
-    ),
+    quote(source, [...found.field, 'resources', 'limits', resource], texts[resource], {
+      container: name,
+    }),
   ];
 }
 

@@ -65,7 +65,7 @@ export function ofWaitOnNode(
 
 /** For a workload whose pods on `node` the Eviction API has let go. */
 export function ofUnlimitedEviction(app: Application, ref: Ref, node: string): Setting[] {
-  const workload = app.workloads.find((each) => each.ref === ref);
+  const workload = app.workload(ref);
   if (workload === undefined || !dependsOnNode(workload, node)) return [];
 
   const { name, namespace } = workload;
@@ -77,11 +77,9 @@ export function ofUnlimitedEviction(app: Application, ref: Ref, node: string): S
     .filter((each) => !used.includes(each) && !each.object.status?.expectedPods);
 
   return [
-    quote(workload, ['spec', 'replicas'], (params) => texts.unprotected({ ...params, name })),
+    quote(workload, ['spec', 'replicas'], texts.unprotected, { name }),
     ...unused.map((budget) =>
-      quote(budget, ['spec', 'selector'], (params) =>
-        texts.missesPods({ ...params, name: budget.name }),
-      ),
+      quote(budget, ['spec', 'selector'], texts.missesPods, { name: budget.name }),
     ),
   ];
 }
@@ -116,9 +114,7 @@ export function ofBudget(source: Source<PodDisruptionBudget>, pod?: Pod): Settin
   const { spec = {}, status } = source.object;
   const { desiredHealthy: desired = 0, currentHealthy: healthy = 0 } = status ?? {};
   const key = spec.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable';
-  const settings = [
-    quote(source, ['spec', key], (params) => texts.budget({ ...params, desired, healthy })),
-  ];
+  const settings = [quote(source, ['spec', key], texts.budget, { desired, healthy })];
   if (pod !== undefined && !isReady(pod) && spec.unhealthyPodEvictionPolicy !== 'AlwaysAllow')
     settings.push(quote(source, ['spec', 'unhealthyPodEvictionPolicy'], () => texts.unhealthy()));
 
@@ -130,11 +126,7 @@ export function ofPreemption(source: Source<Pod>, victim: Pod): Setting[] {
   if (priorityClassName === undefined) return [];
 
   const values = { name: parseRef(source.ref).name, priority, victim: victim.spec.priority ?? 0 };
-  return [
-    quote(source, ['spec', 'priorityClassName'], (params) =>
-      texts.priority({ ...params, ...values }),
-    ),
-  ];
+  return [quote(source, ['spec', 'priorityClassName'], texts.priority, values)];
 }
 
 /** The kubelet's message on an evicted pod says which limit or request it went by. */
@@ -155,8 +147,6 @@ export function ofKubeletEviction(source: Source<Pod>): Setting[] {
     if (scarce !== 'memory' || !message.includes(`Container ${container} was using`)) return [];
 
     const text = resources?.requests?.[scarce] === undefined ? texts.noRequest : texts.overRequest;
-    return quote(source, [...field, 'requests', scarce], (params) =>
-      text({ ...params, container }),
-    );
+    return quote(source, [...field, 'requests', scarce], text, { container });
   });
 }

@@ -8,7 +8,12 @@ import { matchesMap } from '#api/meta/labels.ts';
 import { volumeOfClaim } from '../../model/apps/disks.ts';
 import { leavesDataBehind } from '../../model/apps/stored-data.ts';
 import { shortMachine } from '../../record/names.ts';
-import { isAlive, type Application, type Workload } from '../../model/application.ts';
+import {
+  isAlive,
+  unschedulableOf,
+  type Application,
+  type Workload,
+} from '../../model/application.ts';
 import { factsOf } from '../../model/facts/facts.ts';
 import type { Entry } from '../../model/catalog.ts';
 import { ofUnschedulable } from './scheduling.ts';
@@ -44,13 +49,15 @@ function nodesOfClaim(
 
 /** The scheduler's verdict on the replacements, once the lost pods are evicted and it has rejected them all. */
 function ofRejectedReplacement({ ref, template, pods }: Workload): Setting | undefined {
-  const alive = pods.filter(isAlive).map(({ object }) => object);
-  const rejections = alive.map(({ status }) =>
-    status?.conditions?.find(({ reason }) => reason === 'Unschedulable'),
-  );
+  const alive = pods.filter(isAlive);
+  const rejections = alive.map(unschedulableOf);
   if (alive[0] === undefined || rejections.includes(undefined)) return undefined;
 
-  const [setting] = ofUnschedulable(sourceOfPod(alive[0], ref), rejections[0]?.message ?? '');
+  const [setting] = ofUnschedulable(
+    sourceOfPod(alive[0].object, ref),
+    rejections[0]?.message ?? '',
+  );
+
   return { object: ref, field: setting?.field ?? [...template, 'spec'], sentence: texts.noRoom() };
 }
 

@@ -45,11 +45,7 @@ export function ofScaleDown(source: Source<Deployment>, sets: readonly ReplicaSe
   const isDefault = maxUnavailable === defaultLimit && maxSurge === defaultLimit;
   if (isDefault || minReady === replicas || left >= replicas) return [];
 
-  return [
-    quote(source, [...limits, 'maxUnavailable'], (params) =>
-      texts.stopsEarly({ ...params, minReady, replicas }),
-    ),
-  ];
+  return [quote(source, [...limits, 'maxUnavailable'], texts.stopsEarly, { minReady, replicas })];
 }
 
 /** For the start of a rolling update. */
@@ -58,7 +54,7 @@ export function ofSurge(source: Source<Deployment>): Setting[] {
   if (maxSurge === defaultLimit) return [];
 
   const maxPods = replicasOf(source.object) + computeFenceposts(source.object).surge;
-  return [quote(source, [...limits, 'maxSurge'], (params) => texts.surge({ ...params, maxPods }))];
+  return [quote(source, [...limits, 'maxSurge'], texts.surge, { maxPods })];
 }
 
 /** For a rolling update that keeps its old pods until a new one is available. */

@@ -25,7 +25,7 @@ const texts = defineTexts('setting.service', {
 });
 
 const ofService = (service: Entry<Service>, key: string, text: typeof texts.local): Setting =>
-  quote(service, ['spec', key], (params) => text({ ...params, name: service.name }));
+  quote(service, ['spec', key], text, { name: service.name });
 
 /** The ready pods that the selector leaves out, although the Service is meant for their workload. */
 function ofSelector(app: Application, service: Entry<Service>): Setting[] {
@@ -48,9 +48,11 @@ function ofSelector(app: Application, service: Entry<Service>): Setting[] {
       matchesMap(Object.fromEntries(shown), object.metadata.labels),
     );
 
-    return quote(service, ['spec', 'selector'], (params) =>
-      texts.excludes({ ...params, name, count, labels: labels.join(', ') }),
-    );
+    return quote(service, ['spec', 'selector'], texts.excludes, {
+      name,
+      count,
+      labels: labels.join(', '),
+    });
   });
 }
 
@@ -77,7 +79,7 @@ function ofSharedService(app: Application, service: Entry<Service>): Setting[] {
   if (serving.length < 2 && !isMisdirected) return [];
 
   const values = { name: service.name, workloads: shortList(serving.map(({ name }) => name)) };
-  return [quote(service, ['spec', 'selector'], (params) => texts.shared({ ...params, ...values }))];
+  return [quote(service, ['spec', 'selector'], texts.shared, values)];
 }
 
 /** For a call that failed at this Service's rules, or that one of its pods answered with an error. */
@@ -119,11 +121,7 @@ export function ofClosedPort(
 
   const text = isRollout ? texts.noProbeInRollout : texts.noProbe;
   const field = ['spec', 'containers', 0, 'readinessProbe'];
-  return [
-    quote(sourceOfPod(pod.object, workload.ref), field, (params) =>
-      text({ ...params, name: workload.name }),
-    ),
-  ];
+  return [quote(sourceOfPod(pod.object, workload.ref), field, text, { name: workload.name })];
 }
 
 const recentMs = 600_000;
@@ -143,9 +141,9 @@ export function ofTargetPort(service: Entry<Service>, port: number | undefined):
   if (index < 0) return [];
 
   return [
-    quote(service, ['spec', 'ports', index, 'targetPort'], (params) =>
-      texts.targetPort({ ...params, name: service.name }),
-    ),
+    quote(service, ['spec', 'ports', index, 'targetPort'], texts.targetPort, {
+      name: service.name,
+    }),
   ];
 }
 
@@ -156,17 +154,13 @@ export function ofUnevenLoad(app: Application, workload: Workload): Setting[] {
   const ready = workload.pods.filter(isReady);
   if (ready.length > 1 && ready.every(isBusy)) return [];
 
-  const services = app.catalog.list('Service', workload.namespace);
-  return services
-    .filter((service) => app.selectedBy(service).includes(workload))
-    .flatMap((service) => {
-      const { sessionAffinity, trafficDistribution } = service.object.spec;
-      if (sessionAffinity === 'ClientIP')
-        return ofService(service, 'sessionAffinity', texts.sticky);
-      if (ready.length < 2) return [];
+  return app.servicesOf(workload).flatMap((service) => {
+    const { sessionAffinity, trafficDistribution } = service.object.spec;
+    if (sessionAffinity === 'ClientIP') return ofService(service, 'sessionAffinity', texts.sticky);
+    if (ready.length < 2) return [];
 
-      return trafficDistribution === undefined
-        ? ofTrafficPolicy(service)
-        : ofService(service, 'trafficDistribution', texts.close);
-    });
+    return trafficDistribution === undefined
+      ? ofTrafficPolicy(service)
+      : ofService(service, 'trafficDistribution', texts.close);
+  });
 }

@@ -40,12 +40,14 @@ function format(value: unknown): string {
 }
 
 /**
- * `describe` gets the field as text, such as `limits.cpu: 200m`, or only its name if it isn't set.
+ * `describe` gets `values`, and as `setting` the field as text, such as `limits.cpu: 200m`, or only
+ * its name if it isn't set.
  */
-export function quote(
+export function quote<Values extends object = object>(
   { ref, object, base = [] }: Source,
   field: Field,
-  describe: (params: { readonly setting: string }) => Sentence,
+  describe: (params: NoInfer<Values> & { readonly setting: string }) => Sentence,
+  values = {} as Values,
 ): Setting {
   const start = field.findLastIndex((key) => typeof key === 'number' || parents.has(key));
   const name = field.slice(start + 1).join('.');
@@ -54,7 +56,7 @@ export function quote(
   const shown = text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text;
 
   const setting = value === undefined ? name : `${name}: ${shown}`;
-  return { object: ref, field: [...base, ...field], sentence: describe({ setting }) };
+  return { object: ref, field: [...base, ...field], sentence: describe({ ...values, setting }) };
 }
 
 type Place = Pick<Setting, 'object' | 'field'>;

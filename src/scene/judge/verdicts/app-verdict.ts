@@ -82,11 +82,8 @@ const servingPodsOf = (app: Application, { pods }: Workload) =>
 const lostPodsOf = ({ nodes, before }: NodeLoss, workload: Workload) =>
   servingPodsOf(before.application(), workload).filter((pod) => nodes.includes(nodeOf(pod)));
 
-const presentOf = ({ now }: NodeLoss, { ref }: Workload) =>
-  now.application().workloads.find((each) => each.ref === ref);
-
-const isUnchanged = (loss: NodeLoss, workload: Workload): boolean =>
-  presentOf(loss, workload)?.object.metadata.generation === workload.object.metadata.generation;
+const isUnchanged = ({ now }: NodeLoss, { ref, object }: Workload): boolean =>
+  now.application().workload(ref)?.object.metadata.generation === object.metadata.generation;
 
 const joinAll = (all: readonly Interval[]): readonly Interval[] =>
   all.slice(0, 1).map(({ fromMs, toMs }) => ({ fromMs, toMs: all.at(-1)?.toMs ?? toMs }));
@@ -101,7 +98,8 @@ function findCasualty(
   workload: Workload,
   callee?: Interval,
 ): Casualty | undefined {
-  const [app, present] = [loss.now.application(), presentOf(loss, workload)];
+  const app = loss.now.application();
+  const present = app.workload(workload.ref);
   const serving = servingPodsOf(loss.before.application(), workload).map(nodeOf);
   const nodes = serving.every((node) => loss.nodes.includes(node)) ? serving : [];
   if (serving.length === 0 || (present ? !isLasting(present) : workload.kind !== 'Pod'))

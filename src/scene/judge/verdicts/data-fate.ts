@@ -70,7 +70,7 @@ function fateOnNode(
   earlier: Workload,
   later: Application,
 ): Fate | undefined {
-  const { pods } = later.workloads.find(({ ref }) => ref === earlier.ref) ?? {};
+  const { pods } = later.workload(earlier.ref) ?? {};
   if (pods === undefined) return undefined;
 
   const isNodeLost = isLost(later, nodeOf(pod));

@@ -7,8 +7,9 @@ import type { AskedQuestion } from '../asked-question.ts';
 import { behaviorOf } from '../ports.ts';
 import { annotationPatchLine } from '../stand-in-patch.ts';
 import { findDatabaseStorage } from './database-storage.ts';
-import { openQuestions, targetsOf } from './questions.ts';
+import { openQuestions } from './questions.ts';
 import type { CallsQuestion, PortQuestion } from './questions.ts';
+import { targetsOf } from '../causes/policy-check.ts';
 
 const texts = defineTexts('question', {
   port: 'Which port does {{name}} listen on?',
@@ -52,11 +53,8 @@ interface Wording extends Pick<AskedQuestion, 'services' | 'sentence' | 'assumpt
 
 function wordPort(app: Application, question: PortQuestion): Wording {
   const { workload, container, service, target, open } = question;
-  const { name, namespace, spec } = workload;
-  const inUse = app.catalog
-    .list('Service', namespace)
-    .filter((each) => app.selectedBy(each).includes(workload))
-    .flatMap((each) => targetsOf(each, workload));
+  const { name, spec } = workload;
+  const inUse = app.servicesOf(workload).flatMap((each) => targetsOf(each, workload));
   // The target takes the main port's place. The others, such as one for metrics, stay open.
   const others = open.filter((port, at) => at > 0 || inUse.includes(port));
   // The question stays open until the pods from before its answer are gone.

@@ -10,6 +10,7 @@ import type { ContainerHistory } from '../observations.ts';
 import type { ProbeKind } from '../observations.ts';
 import { referencesOf } from '../relations.ts';
 import { valueAt } from '#lib/value-at.ts';
+import { statusesOfPod } from '../application.ts';
 
 /** A volume or a source of variables. `how` is the mount path, or the variable's name. */
 interface Mount extends Drawn {
@@ -110,10 +111,7 @@ export function lookInside(
   idOf: (ref: Ref) => string | undefined,
   historyOf: (container: string) => ContainerHistory,
 ): PodInterior {
-  const statuses = [
-    ...(pod.status?.initContainerStatuses ?? []),
-    ...(pod.status?.containerStatuses ?? []),
-  ];
+  const statuses = statusesOfPod(pod);
   const containers = (['initContainers', 'containers'] as const).flatMap((list) =>
     (pod.spec?.[list] ?? []).map((container, index): ContainerInterior => {
       const status: Partial<ContainerStatus> =

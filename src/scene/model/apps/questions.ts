@@ -12,7 +12,7 @@ import {
   type Workload,
 } from '../application.ts';
 import type { Entry } from '../catalog.ts';
-import { targetPortOf } from '../causes/policy-check.ts';
+import { targetsOf } from '../causes/policy-check.ts';
 import { behaviorOf, openPorts, runsStandIn } from '../ports.ts';
 import { sitesOf } from '../sites.ts';
 import { findDatabaseStorage } from './database-storage.ts';
@@ -51,12 +51,6 @@ const isServer = (workload: Workload): boolean => isLasting(workload) || wantedO
 const isOfDatabase = ({ object: { spec } }: Entry<Service>): boolean =>
   spec.selector !== undefined &&
   spec.ports?.some(({ port }) => databasePorts.includes(port)) === true;
-
-/** The pods' TCP ports that a Service sends to. */
-export const targetsOf = ({ object }: Entry<Service>, workload: Workload): readonly number[] =>
-  (object.spec.ports ?? [])
-    .filter(({ protocol }) => protocol === 'TCP')
-    .flatMap((port) => targetPortOf(workload, port) ?? []);
 
 /** The containers of a workload's pods in which a stand-in runs. */
 const standInsOf = (app: Application, { pods }: Workload) =>

@@ -29,10 +29,7 @@ export function findStoredData(
 ): StoredData | undefined {
   const database = findDatabaseStorage(app, workload);
   // A database's image without a Service is more likely there for its client.
-  const isServer =
-    database?.isCertain ||
-    (database &&
-      app.catalog.list('Service').some((each) => app.selectedBy(each).includes(workload)));
+  const isServer = database?.isCertain || (database && app.servicesOf(workload).length > 0);
   const store = isServer ? database?.container : spec.containers.find(isStore);
   const container = store?.name ?? '';
 

@@ -92,12 +92,11 @@ function checkPod(
   const workload = app.workloadOf(pod);
   if (closed === undefined || workload === undefined) return undefined;
 
-  for (const service of app.catalog.list('Service', pod.namespace)) {
+  for (const service of app.servicesOf(workload)) {
     const { clusterIP, ports = [] } = service.object.spec;
     const mapped = clusterIP === 'None' ? ports.find((each) => each.port === port) : undefined;
     const target = mapped && targetPortOf(workload, mapped);
-    if (target === undefined || target === port || !app.selectedBy(service).includes(workload))
-      continue;
+    if (target === undefined || target === port) continue;
 
     const fault = { about: service, field: ['spec', 'ports'] };
     return { kind: 'headless-maps-port', service: service.name, port, target, fault };

@@ -273,3 +273,9 @@ export function currentDrops(app: Application): readonly Drop[] {
     return findDrop(app, caller, callee, port, transport.toUpperCase()) !== undefined;
   });
 }
+
+/** The pods' TCP ports that a Service sends to. */
+export const targetsOf = ({ object }: Entry<Service>, workload: Workload): readonly number[] =>
+  (object.spec.ports ?? [])
+    .filter(({ protocol }) => protocol === 'TCP')
+    .flatMap((port) => targetPortOf(workload, port) ?? []);

@@ -189,11 +189,10 @@ function serviceOnPath(app: Application, service: Entry<Service>): ServiceOnPath
 
 function findService(app: Application, { first, routing }: Chain): Entry<Service> | undefined {
   const key = routing ? routing.rule?.service : first.call.service;
-  const [namespace = '', name = ''] = key?.split('/') ?? [];
   const remote = remoteOf(first.dial);
   // No rule has seen a call to the wrong port, or to a node that is down.
   const isLost = !routing && !key && first.call.failure && !app.podAt(remote);
-  return isLost ? app.serviceAt(remote) : app.catalog.get('Service', namespace, name);
+  return isLost ? app.serviceAt(remote) : app.service(key);
 }
 
 function findPolicies(

@@ -30,9 +30,8 @@ function portsOf(app: Application, pod: Entry<Pod>): readonly number[] {
   const workload = app.workloadOf(pod);
   if (workload === undefined) return [];
 
-  const targets = app.catalog
-    .list('Service', pod.namespace)
-    .filter((service) => app.selectedBy(service).includes(workload))
+  const targets = app
+    .servicesOf(workload)
     .flatMap(({ object }) => object.spec?.ports ?? [])
     .flatMap((port) => targetPortOf(workload, port) ?? []);
   const declared = (pod.object.spec?.containers ?? [])

@@ -10,8 +10,7 @@ import { concerns, dependenciesOf, entranceOf, hasClusterFault } from '../routes
 import { keepsFailing, lastingMs, lostRequestsTo } from '../visitors.ts';
 import { ofClosedPort, ofStoppedCall } from '../../settings/services.ts';
 import type { Setting } from '../../settings/setting.ts';
-import type { Service } from '#api/generated/core-v1.ts';
-import type { Entry, Ref } from '../../../model/catalog.ts';
+import type { Ref } from '../../../model/catalog.ts';
 
 const texts = defineTexts('problem.requests-fail', {
   title: 'Requests to {{target}} are failing',
@@ -22,7 +21,7 @@ const texts = defineTexts('problem.requests-fail', {
 });
 
 function settingsAt(app: Application, { stop }: LostRequests): readonly Setting[] {
-  const service = app.catalog.find(`Service/${stop?.service}`) as Entry<Service> | undefined;
+  const service = app.service(stop?.service);
   if (stop === undefined || service === undefined) return [];
   if (stop.failure.kind !== 'closed-port') return ofStoppedCall(app, service, stop.failure);
 

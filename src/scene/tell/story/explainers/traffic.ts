@@ -237,7 +237,7 @@ function settingsOf(
   snapshot: Snapshot,
 ): readonly Setting[] {
   const app = snapshot.application();
-  const service = app.catalog.find(`Service/${key}`) as Failure['service'];
+  const service = app.service(key);
   const pod = app.podAt(address.host);
   const workload = app.workloadOf(pod);
   if (pod === undefined || workload === undefined)
@@ -265,9 +265,7 @@ function settingsOf(
 
 function describeFailure(call: FailedCall, snapshot: Snapshot): Draft | undefined {
   // A cloud's load balancer has rules of its own, so its calls have no Service.
-  const service = snapshot
-    .application()
-    .catalog.find(`Service/${call.service}`) as Failure['service'];
+  const service = snapshot.application().service(call.service);
   const failure = { call, snapshot, service };
 
   switch (call.failure.kind) {

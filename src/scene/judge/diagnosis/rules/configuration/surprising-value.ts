@@ -11,7 +11,7 @@ import {
 } from '../../../../model/application.ts';
 import type { Entry } from '../../../../model/catalog.ts';
 import { referencesOf, type Reference } from '../../../../model/relations.ts';
-import { containersWhere, kubectl, type Finding, type Rule } from '../../problem.ts';
+import { containersWhere, describe, type Finding, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.surprising-value', {
   newlineTitle: '{{variable}} ends with a newline',
@@ -128,7 +128,7 @@ function* checkStale(app: Application): Iterable<Finding> {
           source: source.name,
           container: container.name,
         }),
-        commands: [kubectl(`describe ${source.kind.toLowerCase()} ${source.name}`, source)],
+        commands: [describe(source)],
       };
   }
 }

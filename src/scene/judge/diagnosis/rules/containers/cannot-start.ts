@@ -5,10 +5,9 @@ import type { ConfigMapVolumeSource, ContainerStatus } from '#api/generated/core
 import {
   closeUpOfPod,
   setField,
-  type RunningContainer,
   containersWhere,
-  describe,
   recentEnd,
+  type RunningContainer,
   type Rule,
 } from '../../problem.ts';
 import { explainSystemError } from '../../system-errors.ts';
@@ -70,17 +69,12 @@ export const cannotStart: Rule = {
           ?.message?.replace(/^.*(?=exec: |create mountpoint )/, '')
           .replace(/ \(pod: .*/, '') ?? '';
       const mode = findModeField(failed, message);
-      const common = {
-        about: workload,
-        pod,
-        commands: [describe(pod)],
-        why: closeUpOfPod('start', pod),
-      };
+      const title = texts.title({ name: workload.name });
+      const common = { about: workload, pod, title, why: closeUpOfPod('start', pod) };
 
       if (mode !== undefined) {
         yield {
           ...common,
-          title: texts.title({ name: workload.name }),
           sentence: texts.mode({
             container: container.name,
             field: mode.at(-1) === 'mode' ? `items[${mode.at(-2)}].mode` : 'defaultMode',
@@ -95,7 +89,6 @@ export const cannotStart: Rule = {
       const cause = message.startsWith('exec: ') && explainSystemError(app, failed, message);
       yield {
         ...common,
-        title: texts.title({ name: workload.name }),
         sentence: texts.usual({ name: workload.name, container: container.name, message }),
         field: [...field, fieldBlamedBy(message)],
         ...(cause && { ...cause, evidence: { source: 'status', text: message } }),

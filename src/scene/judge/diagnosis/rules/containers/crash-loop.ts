@@ -12,6 +12,7 @@ import {
   describe,
   kubectl,
   recentEnd,
+  countExits,
   type Finding,
   type Rule,
 } from '../../problem.ts';
@@ -85,7 +86,7 @@ export const crashLoop: Rule = {
         .warningsOf(pod)
         .find(({ reason }) => container.lifecycle?.postStart && reason === 'FailedPostStartHook');
       const hasFailed = pod.object.status?.phase === 'Failed';
-      const count = status.restartCount + Number(status.state?.running === undefined);
+      const count = countExits(status);
       const params = { name: workload.name, container: container.name, code, count };
       // Advice about the command is for the user's own pods. A component may give up with code 0.
       const isDone = code === 0 && isOwn(workload);

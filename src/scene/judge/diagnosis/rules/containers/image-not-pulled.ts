@@ -6,7 +6,7 @@ import { findMissingImage } from '#wire/images/missing-images.ts';
 import { containersOf, type Application } from '../../../../model/application.ts';
 import { refOf } from '../../../../model/catalog.ts';
 import type { Offer } from '../../../../model/offer.ts';
-import { closeUpOfPod, setField, containersWhere, describe, type Rule } from '../../problem.ts';
+import { closeUpOfPod, setField, containersWhere, type Rule } from '../../problem.ts';
 import { ofFailedPull } from '../../../settings/containers.ts';
 import { sourceOfPod } from '../../../settings/setting.ts';
 
@@ -85,7 +85,6 @@ export const imageNotPulled: Rule = {
         title: texts.title({ name }),
         sentence: isMisspelt ? texts.meant({ name, image, meant }) : texts[cause]({ name, image }),
         settings: ofFailedPull(app, sourceOfPod(pod.object, workload.ref), container.name, message),
-        commands: [describe(pod)],
         groupKey: cause === 'usual' || cause === 'limit' ? cause : image,
         outages,
         failedStep:

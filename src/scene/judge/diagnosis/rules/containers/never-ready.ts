@@ -3,7 +3,7 @@ import { defineTexts } from '#text/text.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { explainRequest, findRepeated } from '../../exit-causes.ts';
 import { findProbeFailure, probeTexts, repairProbe } from '../../probes.ts';
-import { closeUpOfPod, containersWhere, describe, type Rule } from '../../problem.ts';
+import { closeUpOfPod, containersWhere, type Rule } from '../../problem.ts';
 import { findDeadDependencies } from '../../../../model/causes/dependencies.ts';
 import { isTimeout, ofFailedProbe } from '../../../settings/containers.ts';
 import { sourceOfPod } from '../../../settings/setting.ts';
@@ -71,7 +71,6 @@ export const neverReady: Rule = {
           'readiness',
           failure.params.answer,
         ),
-        commands: [describe(pod)],
         awaitedServices: isServerError ? callees : hanging,
         repair: repairProbe(workload, [...field, 'readinessProbe'], failure),
         why: closeUpOfPod('life', pod),

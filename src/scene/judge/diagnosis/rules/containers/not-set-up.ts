@@ -1,7 +1,7 @@
 // The kubelet cannot mount a pod's volumes or set up its network.
 import { defineTexts } from '#text/text.ts';
 import { findCondition } from '#api/meta/conditions.ts';
-import { closeUpOfPod, describe, livePods, type Rule, reportedFirst } from '../../problem.ts';
+import { closeUpOfPod, livePods, reportedFirst, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.not-set-up', {
   title: 'Pod setup is failing for {{name}}',
@@ -39,7 +39,6 @@ export const notSetUp: Rule = {
         sentence: texts.usual({ name: workload.name, message: warning.message }),
         field: warning.reason.endsWith('SandBox') ? undefined : field,
         why: closeUpOfPod('start', pod),
-        commands: [describe(pod)],
       };
     }
   },

@@ -5,8 +5,8 @@ import {
   closeUpOfPod,
   setField,
   containersWhere,
-  describe,
   recentEnd,
+  countExits,
   type Rule,
 } from '../../problem.ts';
 
@@ -38,7 +38,7 @@ export const outOfMemory: Rule = {
       (each) => recentEnd(app, each)?.reason === 'OOMKilled',
     )) {
       const limit = container.resources?.limits?.['memory'];
-      const count = status.restartCount + Number(status.state?.running === undefined);
+      const count = countExits(status);
       const bytes = app.observed.factsOf(pod.uid, container.name)?.killedAtBytes ?? 0;
       const enough = `${Math.max(64, Math.ceil((2 * Math.max(bytes, wholeValue(limit))) / 2 ** 20))}Mi`;
       const limitField = [...field, 'resources', 'limits', 'memory'];
@@ -54,7 +54,6 @@ export const outOfMemory: Rule = {
         why: closeUpOfPod('life', pod, recentEnd(app, status)?.finishedAt),
         title: (isOverLimit ? texts.title : texts.unlimitedTitle)({ name: workload.name }),
         sentence: limit === undefined ? texts.unlimited(params) : limited({ ...params, limit }),
-        commands: [describe(pod)],
       };
     }
   },

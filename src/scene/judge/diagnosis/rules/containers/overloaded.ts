@@ -6,7 +6,7 @@ import { findCondition } from '#api/meta/conditions.ts';
 import { autoscalersOf } from '../../../../model/apps/cards.ts';
 import type { Application, Workload } from '../../../../model/application.ts';
 import type { Entry } from '../../../../model/catalog.ts';
-import { containersWhere, describe, recentEnd, type Rule } from '../../problem.ts';
+import { containersWhere, recentEnd, type Rule } from '../../problem.ts';
 import { ofAutoscaling } from '../../../settings/autoscaling.ts';
 import { ofFailedProbe, ofFatalProbe, ofLimit } from '../../../settings/containers.ts';
 import { ofUnevenLoad } from '../../../settings/services.ts';
@@ -95,7 +95,6 @@ export const overloaded: Rule = {
           ...(wasKilled ? [texts.restarts()] : []),
           ...describeIgnored(app, workload, container),
         ],
-        commands: [describe(pod)],
       };
     }
   },

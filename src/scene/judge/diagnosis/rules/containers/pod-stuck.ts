@@ -4,8 +4,8 @@ import { defineTexts } from '#text/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition, isConditionTrue } from '#api/meta/conditions.ts';
 import { isOwn, isReady, type Application } from '../../../../model/application.ts';
-import { describe, livePods, type Rule, isOfCluster, type Finding } from '../../problem.ts';
-import { concerns, hasClusterFault } from '../../routes.ts';
+import { livePods, type Rule } from '../../problem.ts';
+import { hasClusterFault, isExplainedBy } from '../../routes.ts';
 
 const texts = defineTexts('problem.pod-stuck', {
   title: '{{name}} isn’t becoming ready',
@@ -65,9 +65,7 @@ export const podStuck: Rule = {
   *find(app, earlier) {
     for (const workload of app.workloads.filter(isOwn)) {
       const pod = livePods(workload).findLast((each) => !isReady(each));
-      const isCause = (each: Finding) =>
-        each.level !== 'note' && !isOfCluster(each) && concerns(each, new Set([workload.ref]));
-      if (pod === undefined || earlier.some(isCause)) continue;
+      if (pod === undefined || isExplainedBy(earlier, new Set([workload.ref]))) continue;
 
       const { metadata, status } = pod.object;
       const ready = findCondition(status?.conditions, 'Ready');
@@ -76,12 +74,7 @@ export const podStuck: Rule = {
       const stuckMs = app.nowMs - waitedMs + startupMs;
       if (blocker === undefined && hasClusterFault(earlier, stuckMs)) continue;
 
-      const base = {
-        about: workload,
-        pod,
-        title: texts.title({ name: workload.name }),
-        commands: [describe(pod)],
-      };
+      const base = { about: workload, pod, title: texts.title({ name: workload.name }) };
       // Such a pod is garbage-collected and recreated every minute, so it's never old.
       const isPinned = blocker?.key === 'nodeName' && workload.spec.nodeName !== undefined;
       if (blocker !== undefined && (isPinned || waitedMs > blockedMs)) {

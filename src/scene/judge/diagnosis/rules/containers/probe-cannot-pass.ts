@@ -2,7 +2,7 @@
 // the running app answers wrongly.
 import { defineTexts } from '#text/text.ts';
 import { findProbeFailure, repairProbe } from '../../probes.ts';
-import { closeUpOfPod, containersWhere, describe, type Rule } from '../../problem.ts';
+import { closeUpOfPod, containersWhere, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.probe-cannot-pass', {
   title: 'The {{kindOfProbe}} probe for {{name}} isn’t passing',
@@ -57,7 +57,6 @@ export const probeCannotPass: Rule = {
           repair: repairProbe(workload, [...field, `${kind}Probe`], failure),
           // A liveness probe that can't be run leaves the pod's life looking healthy.
           why: isBlocking ? closeUpOfPod('life', pod) : undefined,
-          commands: [describe(pod)],
         };
         break;
       }

@@ -11,6 +11,7 @@ import {
   containersWhere,
   describe,
   recentEnd,
+  countExits,
   type Rule,
 } from '../../problem.ts';
 import { isTimeout, ofFailedProbe, ofFatalProbe } from '../../../settings/containers.ts';
@@ -89,6 +90,7 @@ export const probeKills: Rule = {
             about: workload,
             pod,
             level: 'note',
+            commands: [describe(workload)],
             title: texts.pastTitle({ name: workload.name }),
             sentence: texts.past({ ...failure.params, kindOfProbe: kind }),
             why: closeUpOfPod('life', pod, recentEnd(app, status)?.finishedAt),
@@ -103,7 +105,7 @@ export const probeKills: Rule = {
           periodSeconds: 5,
           failureThreshold: 60,
         };
-        const exits = status.restartCount + Number(status.state?.running === undefined);
+        const exits = countExits(status);
         const title = exits > 1 ? texts.title : texts.pastTitle;
         const source = sourceOfPod(pod.object, workload.ref);
         yield {
@@ -120,7 +122,6 @@ export const probeKills: Rule = {
             // No amount of patience helps a probe that checks the wrong thing.
             ...(failure.reason === 'silent' ? ofFatalProbe(source, container.name, kind) : []),
           ],
-          commands: [describe(pod)],
           awaitedServices: findAwaited(app, workload, failure.params.answer),
           asConsequence: texts.deep({ name: workload.name, kindOfProbe: kind }),
           repair: isSlow

@@ -3,7 +3,7 @@
 import { defineTexts } from '#text/text.ts';
 import { isOwn, declaredPortsOf } from '../../../../model/application.ts';
 import { arePortsAssumed } from '../../../../model/ports.ts';
-import { containersWhere, type Rule } from '../../problem.ts';
+import { containersWhere, describe, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.probe-port-undeclared', {
   title: 'A probe in {{name}} may check the wrong port',
@@ -40,6 +40,7 @@ export const probePortUndeclared: Rule = {
         about: workload,
         pod,
         certainty: 'assumed',
+        commands: [describe(workload)],
         field: [...field, odd.probe],
         title: texts.title({ name: workload.name }),
         sentence: texts.usual({

@@ -2,6 +2,7 @@
 import { defineTexts } from '#text/text.ts';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
 import type { TrafficRule } from '#api/networking/policy-rules.ts';
+import { append } from '#lib/collections.ts';
 import type { Entry } from '../../../../model/catalog.ts';
 import { enforcesPolicies } from '../../../../model/add-ons.ts';
 import { type Workload } from '../../../../model/application.ts';
@@ -36,8 +37,7 @@ export const dnsBlocked: Rule = {
     for (const workload of app.workloads.filter(({ spec }) => spec.hostNetwork !== true)) {
       const { policies, rules } = limitsOf(app, workload, 'egress');
       const [first] = policies;
-      if (first !== undefined && !rules.some(mayReachDns))
-        affected.set(first, [...(affected.get(first) ?? []), workload]);
+      if (first !== undefined && !rules.some(mayReachDns)) append(affected, first, workload);
     }
 
     for (const [policy, workloads] of affected) {

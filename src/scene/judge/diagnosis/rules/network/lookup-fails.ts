@@ -4,13 +4,13 @@ import { isAlive, isOwn, type Application } from '../../../../model/application.
 import { workloadState } from '../../../../model/facts/workload-state.ts';
 import { examineLookup } from '../../../../model/causes/failed-lookup.ts';
 import { describeLookup } from '../../lookups.ts';
-import { type Rule, isOfCluster } from '../../problem.ts';
+import type { Rule } from '../../problem.ts';
 import {
-  concerns,
   dependenciesOf,
   hasClusterFault,
   sendsRealRequests,
   provenMs,
+  isExplainedBy,
 } from '../../routes.ts';
 import { lastingMs } from '../../visitors.ts';
 import type { Entry } from '../../../../model/catalog.ts';
@@ -54,8 +54,6 @@ export const lookupFails: Rule = {
   level: 'warning',
   lesson: 'dns',
   *find(app, earlier) {
-    const others = earlier.filter((each) => each.level !== 'note' && !isOfCluster(each));
-
     for (const lookup of app.observed.lookups) {
       const { client, address: host, error, lastedMs, isOngoing, atMs } = lookup;
       const pod = clientAt(app, client);
@@ -76,7 +74,7 @@ export const lookupFails: Rule = {
       if (pod.object.spec.hostNetwork === true && service === undefined) continue;
 
       const related = new Set([caller.ref, ...(service ? dependenciesOf(app, service) : [])]);
-      if (others.some((each) => concerns(each, related))) continue;
+      if (isExplainedBy(earlier, related)) continue;
       // The members of a set look each other up while they start.
       if (isStarting(app, service)) continue;
 

@@ -94,7 +94,7 @@ export const requestsLost: Rule = {
           sentence: texts.proxy({ count }),
         };
 
-      const service = app.catalog.find(`Service/${key}`) as Entry<Service> | undefined;
+      const service = app.service(key);
       if (service === undefined || !isOwn(service) || hasLostPower(app, service)) continue;
       if (isLag && app.endpointsOf(service).length === 0) continue;
 

@@ -7,7 +7,7 @@ import {
   type Application,
   type Workload,
 } from '../../../../model/application.ts';
-import { targetPortOf } from '../../../../model/causes/policy-check.ts';
+import { targetsOf } from '../../../../model/causes/policy-check.ts';
 import { describe, formatLabels, kubectl, setField, type Rule } from '../../problem.ts';
 import { arePortsKnown, openPorts } from '../../../../model/ports.ts';
 
@@ -48,15 +48,13 @@ export const selectorTooWide: Rule = {
   lesson: 'labels',
   *find(app) {
     for (const service of app.catalog.list('Service')) {
-      const { ports = [], selector = {}, clusterIP } = service.object.spec ?? {};
+      const { selector = {}, clusterIP } = service.object.spec ?? {};
       const workloads = app.selectedBy(service);
       if (clusterIP === 'None' || workloads.length < 2) continue;
 
       const candidates = workloads.flatMap((workload) => {
         const listening = portsOf(app, workload);
-        const targets = ports
-          .filter(({ protocol }) => protocol === 'TCP')
-          .flatMap((port) => targetPortOf(workload, port) ?? []);
+        const targets = targetsOf(service, workload);
         const [port] = targets;
         if (listening === undefined || port === undefined) return [];
         return {

@@ -10,6 +10,7 @@ import type { Application } from '../../../../model/application.ts';
 import type { Entry } from '../../../../model/catalog.ts';
 import { elapsedMs, findKeptConnections, type KeptConnection } from '../../kept-connections.ts';
 import { kubectl, type Rule } from '../../problem.ts';
+import { sumOf } from '../../../../record/request-counts.ts';
 
 const texts = defineTexts('problem.uneven-load', {
   title: {
@@ -73,7 +74,7 @@ export const unevenLoad: Rule = {
 
     const calls = app.observed.countRequests(windowMs);
     const total = (matches: (call: (typeof calls)[number]) => boolean) =>
-      calls.reduce((sum, call) => sum + (matches(call) ? call.count : 0), 0);
+      sumOf(calls.filter(matches), ({ count }) => count);
     const sentOver = ({ source, remote, target }: KeptConnection) =>
       total((call) => call.source === source && call.remote === remote && call.target === target);
 

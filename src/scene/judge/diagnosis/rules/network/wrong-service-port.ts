@@ -1,8 +1,7 @@
 // An Ingress, a route or a workload's settings refer to a port that the Service does not expose.
 import { defineTexts } from '#text/text.ts';
-import { parseRef } from '../../../../model/catalog.ts';
 import { setField, describe, type Rule } from '../../problem.ts';
-import { referencesOf } from '../../../../model/relations.ts';
+import { namedBackendsOf } from '../../routes.ts';
 
 const texts = defineTexts('problem.wrong-service-port', {
   title: '{{service}} has no port {{port}}',
@@ -15,28 +14,17 @@ export const wrongServicePort: Rule = {
   level: 'broken',
   lesson: 'expose',
   *find(app) {
-    const routes = [...app.catalog.list('Ingress'), ...app.catalog.list('custom')].flatMap(
-      (about) =>
-        referencesOf(about.object).flatMap(({ field, target, beside: { port } }) => {
-          const { kind, namespace, name } = parseRef(target);
-          const service =
-            kind === 'Service' ? app.catalog.get('Service', namespace, name) : undefined;
-
-          return {
-            about,
-            service,
-            basis: 'declared' as const,
-            number: typeof port === 'object' ? ['number'] : [],
-            field: [...field.slice(0, -1), 'port'],
-            port: typeof port === 'object' ? (port.number ?? port.name) : port,
-          };
-        }),
-    );
+    const routes = namedBackendsOf(app).map(({ route, field, ...backend }) => ({
+      ...backend,
+      about: route,
+      basis: 'declared' as const,
+      field: [...field.slice(0, -1), 'port'],
+    }));
     const calls = app.workloads.flatMap((about) =>
-      app.callsOf(about).map((call) => ({ about, ...call, number: undefined })),
+      app.callsOf(about).map((call) => ({ about, ...call, numberField: undefined })),
     );
 
-    for (const { about, service, field, port, basis, number } of [...routes, ...calls]) {
+    for (const { about, service, field, port, basis, numberField } of [...routes, ...calls]) {
       const { ports = [], clusterIP, type } = service?.object.spec ?? {};
       if (
         service === undefined ||
@@ -50,8 +38,8 @@ export const wrongServicePort: Rule = {
         about,
         certainty: basis === 'declared' ? 'known' : 'assumed',
         repair:
-          number && typeof port === 'number' && ports.length === 1
-            ? setField(about, [...field, ...number], ports[0]?.port)
+          numberField && typeof port === 'number' && ports.length === 1
+            ? setField(about, [...field, ...numberField], ports[0]?.port)
             : undefined,
         title: texts.title({ port, service: service.name }),
         sentence: texts.usual({

@@ -17,7 +17,7 @@ export const dataSplit: Rule = {
   isSymptom: true,
   *find(app) {
     for (const workload of app.workloads) {
-      const { name, kind, namespace } = workload;
+      const { name, kind } = workload;
       const count = wantedOf(workload);
       // A StatefulSet's pods have names, by which they can find each other.
       if (kind !== 'Deployment' || count < 2) continue;
@@ -25,9 +25,7 @@ export const dataSplit: Rule = {
       const storage = findDatabaseStorage(app, workload);
       if (storage === undefined || !losesData(storage)) continue;
 
-      const service = app.catalog
-        .list('Service', namespace)
-        .find((each) => app.selectedBy(each).includes(workload));
+      const [service] = app.servicesOf(workload);
       if (service === undefined) continue;
 
       const field = ['spec', 'replicas'];

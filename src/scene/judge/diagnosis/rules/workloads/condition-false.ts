@@ -2,8 +2,8 @@
 import { defineTexts } from '#text/text.ts';
 import type { Entry } from '../../../../model/catalog.ts';
 import { referencesOf } from '../../../../model/relations.ts';
-import { type Rule, isOfCluster } from '../../problem.ts';
-import { concerns, hasClusterFault } from '../../routes.ts';
+import type { Rule } from '../../problem.ts';
+import { hasClusterFault, isExplainedBy } from '../../routes.ts';
 import { valueAt } from '#lib/value-at.ts';
 
 const texts = defineTexts('problem.condition-false', {
@@ -66,8 +66,7 @@ export const conditionFalse: Rule = {
         entry.ref,
         ...referencesOf(entry.object).map(({ target }) => target),
       ]);
-      const causes = earlier.filter((each) => each.level !== 'note' && !isOfCluster(each));
-      if (causes.some((each) => concerns(each, related))) continue;
+      if (isExplainedBy(earlier, related)) continue;
 
       const { type, reason, message } = failed;
       yield {

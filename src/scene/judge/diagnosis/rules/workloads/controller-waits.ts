@@ -1,6 +1,7 @@
 // A DaemonSet or StatefulSet doesn't run the pods that its template describes, and reports no error.
 import { defineTexts } from '#text/text.ts';
 import type { DaemonSet, StatefulSet } from '#api/generated/apps-v1.ts';
+import { findCondition } from '#api/meta/conditions.ts';
 import {
   isAlive,
   isOwn,
@@ -56,7 +57,7 @@ function checkUpdate(app: Application, workload: Workload): Finding | undefined 
   const stuck = pods.find((pod) => isOld(pod) && !isReady(pod));
   const isInOrder = type !== 'OnDelete' && spec?.podManagementPolicy !== 'Parallel';
   if (stuck !== undefined && isInOrder && partition === 0) {
-    const ready = stuck.object.status?.conditions?.find((each) => each.type === 'Ready');
+    const ready = findCondition(stuck.object.status?.conditions, 'Ready');
     if (app.since(ready?.lastTransitionTime ?? stuck.object.metadata.creationTimestamp) < 30_000)
       return undefined;
     return {

@@ -24,7 +24,7 @@ export const jobFailed: Rule = {
     ];
 
     for (const workload of app.workloads) {
-      const job = workload.kind.endsWith('Job') ? failingJob(app, workload) : undefined;
+      const job = failingJob(app, workload);
       if (job === undefined) continue;
 
       const { conditions, failed: count = 0 } = job.object.status ?? {};
