@@ -16,7 +16,7 @@ import { isRollingOut, keepsDesiredState } from './attribution/work.ts';
 import { findProblems } from './diagnosis/find-problems.ts';
 import { problemsOf, type Problem } from './diagnosis/problem.ts';
 import type { Blocker } from './effects/blocker.ts';
-import { effectsOf, isHelmRecord, versionsOf } from './effects/effect.ts';
+import { effectsOf, isHelmRecord, versionsOf, userWrites } from './effects/effect.ts';
 import type { Effect, Recording } from './effects/effect.ts';
 import { findUnanswered } from './effects/unanswered.ts';
 import { findBlockers, findRequestBlocker } from './find-blockers.ts';
@@ -186,7 +186,7 @@ export class Standing {
     if (ofRequest !== undefined) return { blocker: ofRequest };
 
     // That evicted pods wait for their node isn't a fault's result.
-    const isWrite = effectsOf(effects, 'write').some(({ actor }) => actor === 'user');
+    const isWrite = userWrites(effects).length > 0;
     const all = findBlockers(effects, now).filter(({ work }) => isWrite || work === 'detect');
     const blocker = all.find((each) => this.isHeldUpBy(each));
     return blocker ? { blocker } : { shortfall: all[0] };
@@ -235,7 +235,7 @@ export class Standing {
    * what the user wrote. After a change to mere labels, nor is any other.
    */
   private isLeftOver(problem: Problem): boolean {
-    const own = effectsOf(this.effects, 'write').filter(({ actor }) => actor === 'user');
+    const own = userWrites(this.effects);
     const written = [...this.subjects, ...own.flatMap(({ workload }) => workload ?? [])];
     const isInField = problem.places.some(({ field }) => field.length > 0);
     const isBystander = own.length > 0 && own.every(({ data }) => keepsDesiredState(data));

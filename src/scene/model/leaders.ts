@@ -4,34 +4,25 @@ import type { ProcessRecord, SceneRecord } from '../record/records.ts';
 export type LeaderProgram = 'etcd' | 'kube-scheduler' | 'kube-controller-manager';
 
 const leads = (record: ProcessRecord): boolean =>
-  record.state === 'running' &&
-  (record.raft?.role === 'leader' || (record.lease !== '' && !record.standby));
+  record.raft?.role === 'leader' || (record.lease !== '' && !record.standby);
 
-function* running(
-  records: Iterable<SceneRecord>,
-  program: LeaderProgram,
-): Generator<ProcessRecord, void> {
-  // Match the exact name: `etcd/mine` would be a user's own container.
-  for (const record of records)
-    if (record.table === 'process' && record.name === program) yield record;
-}
+/** It matches the exact name: `etcd/mine` would be a user's own container. */
+const running = (records: Iterable<SceneRecord>, program: LeaderProgram) =>
+  [...records]
+    .filter((each) => each.table === 'process')
+    .filter(({ name, state }) => name === program && state === 'running');
 
 /** The machine whose etcd, scheduler or controller manager is the leader. */
-export function leaderOf(
-  records: Iterable<SceneRecord>,
-  program: LeaderProgram,
-): string | undefined {
-  for (const record of running(records, program)) if (leads(record)) return record.machine;
-  return undefined;
-}
+export const leaderOf = (records: Iterable<SceneRecord>, program: LeaderProgram) =>
+  running(records, program).find(leads)?.machine;
 
 /** The machines where the program is running but isn't the leader, in order. */
 export function followersOf(
   records: Iterable<SceneRecord>,
   program: LeaderProgram,
 ): readonly string[] {
-  return [...running(records, program)]
-    .filter((record) => record.state === 'running' && !leads(record))
+  return running(records, program)
+    .filter((record) => !leads(record))
     .map((record) => record.machine)
     .sort();
 }

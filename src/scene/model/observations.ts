@@ -14,6 +14,7 @@ import { lastingPrograms } from './infrastructure.ts';
 import { parseRef, refOf, type Ref } from './catalog.ts';
 import { ComponentLog, noComponentFacts, type ComponentFacts } from './component-log.ts';
 import { Logs, remember, type Timed } from '../record/logs.ts';
+import { sumOf } from '../record/request-counts.ts';
 
 export type ProbeKind = 'startup' | 'readiness' | 'liveness';
 export type Connection = Pick<
@@ -221,10 +222,7 @@ type RuleKind = 'policy' | 'route' | 'faults' | `network/${string}`;
 export interface ContainerHistory {
   readonly usage: readonly Timed<{ readonly cpuMilli: number; readonly memoryBytes: number }>[];
   readonly isMemoryAssumed: boolean;
-  readonly probes: readonly Timed<{
-    readonly probe: 'startup' | 'readiness' | 'liveness';
-    readonly success: boolean;
-  }>[];
+  readonly probes: readonly Timed<{ readonly probe: ProbeKind; readonly success: boolean }>[];
 }
 
 function apiMessageOf(body: unknown): string | undefined {
@@ -297,9 +295,7 @@ export class Observations {
   private readonly visitors = new Logs<Visitors>(4000);
   /** One entry for each second, for as long as a story can last. */
   private readonly lost = new Logs<Omit<LostRequests, 'count'> & { count: number }>(1200);
-  private readonly usage = new Logs<{ readonly cpuMilli: number; readonly memoryBytes: number }>(
-    48,
-  );
+  private readonly usage = new Logs<Omit<ContainerHistory['usage'][number], 'atMs'>>(48);
   private readonly probes = new Logs<Omit<ContainerHistory['probes'][number], 'atMs'>>(160);
   private readonly overloads = new Logs<object>(400);
   private readonly facts = new Logs<ContainerFacts>(64);
@@ -543,18 +539,15 @@ export class Observations {
         });
 
         return;
-      case 'workload.assumed':
-        if (data.what === 'memory')
-          this.updateFacts(`${data.podUid}/${data.container}`, atMs, { isMemoryAssumed: true });
-        if (data.what === 'ports')
-          this.updateFacts(`${data.podUid}/${data.container}`, atMs, { arePortsAssumed: true });
+      case 'workload.assumed': {
+        const key = `${data.podUid}/${data.container}`;
+        if (data.what === 'memory') this.updateFacts(key, atMs, { isMemoryAssumed: true });
+        if (data.what === 'ports') this.updateFacts(key, atMs, { arePortsAssumed: true });
         if (data.what === 'settings')
-          this.updateFacts(`${data.podUid}/${data.container}`, atMs, {
-            ignoredSettings: data.subject,
-          });
-        if (data.what === 'step')
-          this.updateFacts(`${data.podUid}/${data.container}`, atMs, { assumedStep: data.subject });
+          this.updateFacts(key, atMs, { ignoredSettings: data.subject });
+        if (data.what === 'step') this.updateFacts(key, atMs, { assumedStep: data.subject });
         return;
+      }
       case 'workload.overloaded':
         this.noteOverload(`${data.podUid}/${data.container}`, atMs);
         return;
@@ -704,7 +697,7 @@ export class Observations {
   private lostBetween(fromMs: number, toMs: number): readonly LostRequests[] {
     const totals = this.lost.keys().flatMap((key) => {
       const seconds = this.lost.between(key, fromMs, toMs);
-      const count = seconds.reduce((sum, second) => sum + second.count, 0);
+      const count = sumOf(seconds, (second) => second.count);
       return seconds
         .slice(-1)
         .map(({ visitors, stop, culprit }) => ({ visitors, stop, culprit, count }));
@@ -824,15 +817,14 @@ export class Observations {
         const seconds = this.seconds
           .until(key, endMs - 1)
           .filter((second) => second.atMs >= endMs - rateSeconds * 1000);
-        const mean = (of: keyof Rate) =>
-          seconds.reduce((sum, second) => sum + second[of], 0) / rateSeconds;
+        const mean = (of: keyof Rate) => sumOf(seconds, (second) => second[of]) / rateSeconds;
 
         return { ...parseCallKey(key), sent: mean('sent'), failed: mean('failed') };
       }),
       countRequests: (withinMs) =>
         calls.map(({ key }) => {
           const seconds = this.seconds.between(key, atMs - withinMs, atMs);
-          return { ...parseCallKey(key), count: seconds.reduce((sum, { sent }) => sum + sent, 0) };
+          return { ...parseCallKey(key), count: sumOf(seconds, ({ sent }) => sent) };
         }),
       drops: recent(this.drops, afterChangeOf('policy')),
       failures: unrecovered(this.failures).filter(({ sender = '' }) => !this.reporters.has(sender)),

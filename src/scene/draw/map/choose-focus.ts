@@ -6,7 +6,7 @@ import { workloadState } from '../../model/facts/workload-state.ts';
 import type { Problem } from '../../judge/diagnosis/problem.ts';
 import { sameData } from '../../record/diff.ts';
 import { sidesOf } from '../../record/network-rules.ts';
-import { createsWorkload, effectsOf, type Effect } from '../../judge/effects/effect.ts';
+import { createsWorkload, effectsOf, userWrites, type Effect } from '../../judge/effects/effect.ts';
 import type { ElementId } from '../../tell/story/story.ts';
 import type { Application, Workload } from '../../model/application.ts';
 import { parseRef, type Entry, type Ref } from '../../model/catalog.ts';
@@ -115,7 +115,7 @@ export function focusOfInput(
   if (faults.some((fault) => touchesControlPlane(app, fault)))
     return { subject: [controlPlaneId], rows: [], layer: 'status', isFinal: true };
 
-  const writes = effectsOf(effects, 'write').filter(({ actor }) => actor === 'user');
+  const writes = userWrites(effects);
   if (writes.length === 0) return undefined;
 
   const { subject, rows } = open(

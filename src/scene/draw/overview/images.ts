@@ -6,7 +6,7 @@ import { parseImageName } from '#wire/images/image-name.ts';
 import { shortMachine, shortPod } from '../../record/names.ts';
 import type { MachineRecord, PodRecord, ProcessRecord } from '../../record/records.ts';
 import type { Block, Box, Fan, Overview, Sources } from './model.ts';
-import { chips, note, noteMore } from './blocks.ts';
+import { chips, note, noteMore, fanTable } from './blocks.ts';
 import { imageLabel } from './boxes.ts';
 import { podsOn, preferApps } from './examples.ts';
 import { isPast } from './sources.ts';
@@ -184,12 +184,10 @@ export function registryOverview({ shown }: Sources, { name, address }: MachineR
     ],
     diagram: {
       name: 'registry',
-      blocks: [
+      blocks:
         fans.length === 0
-          ? note(texts.unused())
-          : { shape: 'fans', headings: [common.images(), texts.holders()], fans },
-        ...noteMore(holders.size - fans.length),
-      ],
+          ? [note(texts.unused())]
+          : fanTable(common.images(), texts.holders(), fans, holders.size),
     },
   };
 }

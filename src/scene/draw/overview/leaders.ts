@@ -11,6 +11,7 @@ import { chips, fanTable } from './blocks.ts';
 import { podBox } from './boxes.ts';
 import { podsOn, preferApps } from './examples.ts';
 import { common } from './texts.ts';
+import { sumOf } from '../../record/request-counts.ts';
 
 const texts = defineTexts('overview.leader', {
   waiting: 'Waiting for a node',
@@ -35,7 +36,7 @@ const maxCandidates = 20;
 
 function verdictsOf({ feasible, refused }: ChoiceModel): readonly Spoke[] {
   const scored = feasible.map(({ name, scores, isChosen }): Spoke => {
-    const score = scores.reduce((sum, each) => sum + each, 0);
+    const score = sumOf(scores, Number);
     if (!isChosen) return { label: name, note: texts.score({ score }) };
 
     return {
@@ -70,7 +71,7 @@ function findChoice(snapshot: Snapshot): { pod: PodRecord; choice: ChoiceModel }
 }
 
 /** The scores from before a boot snapshot aren't recorded, but their results are. */
-function placementsOf(snapshot: Snapshot): Block {
+function placementsOf(snapshot: Snapshot): Block[] {
   const pods = snapshot.records('pod').filter(({ node, isStatic }) => node !== '' && !isStatic);
   const fans = preferApps(pods)
     .toSorted(snapshot.ranking.compare)
@@ -80,7 +81,7 @@ function placementsOf(snapshot: Snapshot): Block {
       to: [{ label: shortMachine(pod.node), id: `machine:${pod.node}` }],
     }));
 
-  return { shape: 'fans', headings: [texts.pod(), texts.placed()], fans };
+  return fanTable(texts.pod(), texts.placed(), fans);
 }
 
 export function schedulerOverview({ shown }: Sources): Overview {
@@ -88,13 +89,8 @@ export function schedulerOverview({ shown }: Sources): Overview {
   const last = findChoice(shown);
 
   const blocks = waiting.length > 0 ? [chips(texts.waiting(), waiting.map(podBox), 3)] : [];
-  if (last === undefined) blocks.push(placementsOf(shown));
-  else
-    blocks.push({
-      shape: 'fans',
-      headings: [texts.last(), texts.verdicts()],
-      fans: [{ from: podBox(last.pod), to: verdictsOf(last.choice) }],
-    });
+  const fan = last && { from: podBox(last.pod), to: verdictsOf(last.choice) };
+  blocks.push(...(fan ? fanTable(texts.last(), texts.verdicts(), [fan]) : placementsOf(shown)));
 
   return {
     example: last && { name: 'choice', pod: last.choice.pod.key },

@@ -10,6 +10,7 @@ import { chips } from './blocks.ts';
 import { podBox, stoppedLook } from './boxes.ts';
 import { isSystem, podsOn, preferApps } from './examples.ts';
 import { common } from './texts.ts';
+import { sumOf } from '../../record/request-counts.ts';
 
 const texts = defineTexts('overview.machine', {
   version: 'Version',
@@ -57,11 +58,11 @@ function barsOf(snapshot: Snapshot, { capacity }: NodeRecord, pods: readonly Pod
   const barOf = (title: Box['label'], resource: keyof Requests, format: typeof cpuText): Block => {
     const parts = apps
       .map(({ box, requests }) => {
-        const amount = requests.reduce((sum, each) => sum + each[resource], 0);
+        const amount = sumOf(requests, (each) => each[resource]);
         return { ...box, amount, note: format(amount) };
       })
       .filter(({ amount }) => amount > 0);
-    const requested = format(parts.reduce((sum, { amount }) => sum + amount, 0));
+    const requested = format(sumOf(parts, ({ amount }) => amount));
     const total = capacity[resource];
     return {
       shape: 'bar',

@@ -12,6 +12,7 @@ import { podBox } from './boxes.ts';
 import { noteOnApp, podsOn } from './examples.ts';
 import { isPast } from './sources.ts';
 import { common } from './texts.ts';
+import { sumOf } from '../../record/request-counts.ts';
 
 const texts = defineTexts('overview.network', {
   healthy: 'Healthy backends',
@@ -76,7 +77,7 @@ export function balancerOverview(sources: Sources, { name, address }: MachineRec
   );
 
   const count = backends.filter(({ healthy }) => healthy).length;
-  const connections = backends.reduce((sum, each) => sum + (each.connections ?? 0), 0);
+  const connections = sumOf(backends, (each) => each.connections ?? 0);
   return {
     isPresent: isPast(sources),
     facts: [

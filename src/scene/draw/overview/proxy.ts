@@ -1,11 +1,10 @@
 // The overview of a kube-proxy: its own rules, and where they differ from the Services' endpoints.
 import { defineTexts } from '#text/text.ts';
 import type { Service } from '#api/generated/core-v1.ts';
-import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import { first } from '#lib/order.ts';
 import type { NatService } from '#kernel/host.ts';
 import { parseAddress, serviceOfRule } from '#wire/address.ts';
-import { isReadyEndpoint, isSliceOf, rulesOf } from '../../model/closeups/network/service.ts';
+import { isReadyEndpoint, rulesOf, endpointsIn } from '../../model/closeups/network/service.ts';
 import type { ProcessRecord } from '../../record/records.ts';
 import type { Snapshot } from '../../model/snapshot.ts';
 import { isBuiltIn } from '../../model/subject.ts';
@@ -56,11 +55,9 @@ function backendsIn({ services }: RulesView): ReadonlyMap<string, readonly strin
 function compare(snapshot: Snapshot, key: string, node: string, backends: readonly string[] = []) {
   const [namespace = '', name = ''] = key.split('/');
   const spec = snapshot.get<Service>('Service', namespace, name)?.spec;
-  const endpoints = snapshot
-    .list<EndpointSlice>('EndpointSlice', namespace)
-    .filter((slice) => isSliceOf(slice, name))
-    .flatMap((slice) => slice.endpoints ?? [])
-    .filter((each) => spec?.internalTrafficPolicy !== 'Local' || each.nodeName === node);
+  const endpoints = endpointsIn(snapshot, namespace, name).filter(
+    (each) => spec?.internalTrafficPolicy !== 'Local' || each.nodeName === node,
+  );
 
   // Without a ready endpoint, kube-proxy falls back on those that still serve while they terminate.
   const ready = endpoints.filter(isReadyEndpoint);

@@ -237,6 +237,24 @@ export const effectsOf = <Type extends EffectType>(
   type: Type,
 ): readonly Effect<Type>[] => effects.filter((effect) => hasType(effect, type));
 
+export const userWrites = (effects: readonly Effect[]): readonly Effect<'write'>[] =>
+  effectsOf(effects, 'write').filter(({ actor }) => actor === 'user');
+
+/** An attempt to open a connection. */
+export type Dial = Effect<(typeof dialTypes)[number]>;
+export const dialTypes = ['net.opened', 'net.failed', 'net.unanswered', 'net.dropped'] as const;
+export const isDial = (effect: Effect): effect is Effect & Dial =>
+  dialTypes.some((type) => hasType(effect, type));
+
+/** The address that was dialed, before any Service rule. */
+export const remoteOf = ({ data }: Dial): string =>
+  data.type === 'net.dropped' ? (data.dial?.remote ?? data.target) : data.remote;
+
+export const responseTo = ({ data }: Dial, effects: readonly Effect[]) =>
+  effectsOf(effects, 'response').find(
+    (each) => data.type === 'net.opened' && each.data.connection === data.connection,
+  );
+
 const changeTypes: readonly EffectType[] = ['write', 'fault', 'file-changed', 'container-killed'];
 
 /** What the input itself has changed, as opposed to how the cluster reacted. */

@@ -12,8 +12,6 @@ export interface Call {
   readonly entry: string | undefined;
   /** `namespace/name` of the Service whose rule handled the packet. */
   readonly service: string | undefined;
-  /** The port that the caller asked for. A policy's drop doesn't report it. */
-  readonly dialedPort?: number | undefined;
   /** The address that the packet was finally sent to, after any Service rule. */
   readonly address: Address;
   /** The last machine on its path. */
@@ -35,7 +33,6 @@ export function callAlong(event: EventId, from: Place, dialed: string, path: rea
     from,
     entry: path.find(({ machine }) => machine !== from.machine)?.machine,
     service: rule && serviceOfRule(rule.name),
-    dialedPort: parseAddress(dialed).port,
     address: destinationOf(dialed, path),
     machine: path.at(-1)?.machine ?? from.machine,
     missingHop: path.at(-1)?.via,
@@ -78,11 +75,7 @@ export function callOf({
     case 'net.dropped': {
       const { policies, direction } = data;
       const failure = { kind: 'dropped', policies, direction } as const;
-      return {
-        ...callAlong(id, data.from, data.target, data.dial?.path ?? []),
-        dialedPort: undefined,
-        failure,
-      };
+      return { ...callAlong(id, data.from, data.target, data.dial?.path ?? []), failure };
     }
     case 'net.failed':
     case 'net.unanswered': {

@@ -2,6 +2,7 @@
 // command's output.
 import { formatText } from '#text/formats.ts';
 import type { Sentence } from '#text/text.ts';
+import { sumOf } from '../../record/request-counts.ts';
 
 export interface AnnotatedLine {
   /** Leading spaces set its indentation. */
@@ -51,8 +52,7 @@ function wideRows(line: AnnotatedLine): number {
 
 /** Estimates the rows that these lines take once wrapped, on the screen where they fit worse. */
 export function rowsOf(lines: readonly AnnotatedLine[]): number {
-  const sumOf = (rows: typeof wideRows) => lines.reduce((sum, line) => sum + rows(line), 0);
-  return Math.max(sumOf(narrowRows), Math.ceil(sumOf(wideRows)));
+  return Math.max(sumOf(lines, narrowRows), Math.ceil(sumOf(lines, wideRows)));
 }
 
 /** Returns as many leading lines as fit in `rows`. */

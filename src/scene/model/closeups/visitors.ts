@@ -2,9 +2,13 @@
 import type { Application } from '../application.ts';
 import type { Ref } from '../catalog.ts';
 import { ofType, type Snapshot } from '../snapshot.ts';
-import type { VisitorBucket } from './visitor-bucket.ts';
 
-export type { VisitorBucket };
+/** The requests that finished in the `widthMs` starting at `fromMs`. */
+export interface VisitorBucket {
+  readonly fromMs: number;
+  readonly ok: number;
+  readonly failed: number;
+}
 
 /**
  * Whether requests to a traffic client's target lead to a workload, directly or through the calls of

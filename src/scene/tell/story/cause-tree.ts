@@ -2,6 +2,7 @@
 import { defineTexts } from '#text/text.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
+import { first } from '#lib/order.ts';
 import type { Ref } from '../../model/catalog.ts';
 import type { SummaryRow } from '../../model/closeups/summary.ts';
 import { hasType, type Effect } from '../../judge/effects/effect.ts';
@@ -47,14 +48,11 @@ export class CauseTree {
   private readonly top: Branch[] = [];
   private readonly byAction = new Map<string, Branch>();
   private readonly byEvent = new Map<EventId, Branch>();
-  private readonly causeOf: (event: EventId) => EventId;
 
   constructor(
     private readonly root: Pick<TraceEvent, 'id' | 'atMs'>,
-    causeOf: (event: EventId) => EventId,
-  ) {
-    this.causeOf = causeOf;
-  }
+    private readonly causeOf: (event: EventId) => EventId,
+  ) {}
 
   /** Adds a burst. `stepOf` returns the number of the step that narrated a group, if any. */
   add(
@@ -73,8 +71,7 @@ export class CauseTree {
     }
 
     // The response to a stream request may arrive after the stream's effects.
-    const isUsers = ({ actor }: Effect) => Number(actor === 'user');
-    for (const effect of burst.toSorted((a, b) => isUsers(b) - isUsers(a))) {
+    for (const effect of burst.toSorted(first(({ actor }) => actor === 'user'))) {
       const entry = entries.get(effect) ?? defaultEntry(effect);
       if (entry === undefined) continue;
 

@@ -13,6 +13,7 @@ import {
   effectsOf,
   isHelmRecord,
   machinesNamedBy,
+  userWrites,
   type Effect,
 } from '../../judge/effects/effect.ts';
 import { hasLateWrite } from '../../judge/effects/unanswered.ts';
@@ -154,9 +155,6 @@ export function remedyOf(
 
   return repairs.length > 0 ? offerRepairs(repairs, at({ atMs })) : undefined;
 }
-
-const hasUserWrite = (effects: readonly Effect[]): boolean =>
-  effectsOf(effects, 'write').some(({ actor }) => actor === 'user');
 
 /** The settings that a problem lies in, above what Kubernetes itself reports. */
 function settingsCloseUp(
@@ -542,9 +540,9 @@ function findStop({ effects }: StoryContext): Effect<'blocked'> | undefined {
 
 /** Whether everything that a command changed was up at this moment. */
 export function hasSucceeded(story: Input, moment: Snapshot): boolean {
-  const statuses = hasUserWrite(story.effects)
-    ? statusesOf(standingOf(story, moment).objects, moment)
-    : [];
+  if (userWrites(story.effects).length === 0) return false;
+
+  const statuses = statusesOf(standingOf(story, moment).objects, moment);
 
   return statuses.length > 0 && statuses.every(({ isSettled }) => isSettled);
 }

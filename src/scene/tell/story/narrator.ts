@@ -24,6 +24,7 @@ import {
   effectsOf,
   hasType,
   reopensStory,
+  userWrites,
   type Effect,
   type Recording,
 } from '../../judge/effects/effect.ts';
@@ -481,7 +482,7 @@ export class Narrator {
     const told = steps.map(({ beat }) => beat);
     const reached = planned.findLastIndex((beat) => told.includes(beat));
     const workloads = this.workloads.writes;
-    const written = this.effects.filter((each) => each.actor === 'user' && hasType(each, 'write'));
+    const written = userWrites(this.effects);
     return {
       root: part?.event ?? recording.root.id,
       ...titleOf(context),

@@ -4,7 +4,7 @@ import { defineTexts } from '#text/text.ts';
 import { isUntrackedWrite } from '../../record/request.ts';
 import { shortList, shortMachine } from '../../record/names.ts';
 import type { Blocker } from '../../judge/effects/blocker.ts';
-import { effectsOf, isHelmRecord } from '../../judge/effects/effect.ts';
+import { effectsOf, isHelmRecord, userWrites } from '../../judge/effects/effect.ts';
 import type { Effect } from '../../judge/effects/effect.ts';
 import { hasLateWrite } from '../../judge/effects/unanswered.ts';
 import type { StoryContext } from './explainer.ts';
@@ -51,9 +51,7 @@ export function errorResult(command: readonly Effect[]): Result {
   const isRejected = last !== undefined && last.data.code < 500 && last.data.code !== 404;
   if (!isRejected) return { tone: 'bad', label: texts.failed() };
 
-  const hasWritten = effectsOf(command, 'write').some(
-    (write) => write.actor === 'user' && !isHelmRecord(write),
-  );
+  const hasWritten = !userWrites(command).every(isHelmRecord);
   if (!hasWritten) return { tone: 'bad', label: texts.rejected() };
 
   // A 429, as for an eviction that a budget doesn't allow yet, only asks the client to wait.

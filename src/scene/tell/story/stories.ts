@@ -3,7 +3,7 @@ import type { EventId } from '#kernel/host.ts';
 import { callOf, type Call } from '../../model/causes/call.ts';
 import type { TraceStore } from '../../record/trace-store.ts';
 import type { EffectLog } from '../../judge/effects/effect-log.ts';
-import type { Recording } from '../../judge/effects/effect.ts';
+import { dialTypes, type Recording } from '../../judge/effects/effect.ts';
 import { findUnanswered } from '../../judge/effects/unanswered.ts';
 import type { StoryContext } from './explainer.ts';
 import narration from './narration.deferred.ts';
@@ -63,9 +63,7 @@ export class Stories {
     return (this.findRecording(event)?.effects ?? []).some(({ data }) =>
       data.type === 'rejection'
         ? data.code !== 404 || data.request.verb !== 'get'
-        : ['write', 'net.opened', 'net.failed', 'net.unanswered', 'net.dropped'].includes(
-            data.type,
-          ),
+        : ['write', ...dialTypes].includes(data.type),
     );
   }
 

@@ -7,7 +7,14 @@ import type { NatService } from '#kernel/host.ts';
 import type { Place } from '#kernel/world.ts';
 import { parseAddress } from '#wire/address.ts';
 import type { CallFailure } from '#wire/call-failure.ts';
-import { effectsOf, type Effect, type Recording } from '../../judge/effects/effect.ts';
+import {
+  effectsOf,
+  isDial,
+  remoteOf,
+  responseTo,
+  type Recording,
+  type Dial,
+} from '../../judge/effects/effect.ts';
 import { enforcesPolicies } from '../../model/add-ons.ts';
 import { isAlive, type Application } from '../../model/application.ts';
 import type { Entry, Ref } from '../../model/catalog.ts';
@@ -69,9 +76,6 @@ export interface TracedRequest {
   readonly isSample?: boolean;
 }
 
-const dialTypes = ['net.opened', 'net.failed', 'net.unanswered', 'net.dropped'] as const;
-type Dial = Effect<(typeof dialTypes)[number]>;
-
 interface Connection {
   readonly dial: Dial;
   readonly call: Call;
@@ -85,9 +89,6 @@ interface Chain {
   backend?: Connection | undefined;
   readonly onward: Chain[];
 }
-
-const remoteOf = ({ data }: Dial): string =>
-  data.type === 'net.dropped' ? (data.dial?.remote ?? data.target) : data.remote;
 
 const ruleHopOf = ({ data }: Dial) =>
   (data.type === 'net.dropped' ? data.dial?.path : data.path)?.find(({ rule }) => rule);
@@ -114,9 +115,7 @@ function attemptOf(dial: Dial): string {
 }
 
 function connectionsOf({ effects }: Recording): readonly Connection[] {
-  const dials = dialTypes
-    .flatMap((type): readonly Dial[] => effectsOf(effects, type))
-    .sort((a, b) => a.event - b.event);
+  const dials = effects.filter(isDial).sort((a, b) => a.event - b.event);
   const attempts = dials.map(attemptOf);
 
   return dials
@@ -248,13 +247,10 @@ function readAnswers(app: Application, dial: Dial, { effects }: Recording) {
     .findLast((each) => each.data.values.includes(address))
     ?.data.name.replace(/\.$/, '');
   const isClusterIp = app.serviceAt(address)?.object.spec.clusterIP === address;
-  const response = effectsOf(effects, 'response').find(
-    (each) => data.type === 'net.opened' && each.data.connection === data.connection,
-  );
 
   return {
     lookup: name === undefined ? undefined : { name, address, isClusterIp },
-    status: response?.data.status,
+    status: responseTo(dial, effects)?.data.status,
   };
 }
 
@@ -288,8 +284,7 @@ export function traceRequests(
   recording: Recording,
   applicationAt: (atMs: number) => Application,
 ): readonly TracedRequest[] {
-  const hasDials = dialTypes.some((type) => effectsOf(recording.effects, type).length > 0);
-  if (!hasDials) return [];
+  if (!recording.effects.some(isDial)) return [];
 
   const chains = chainsOf(recording, applicationAt(recording.root.atMs));
   const requests = chains.map((chain) => readChain(chain, recording, applicationAt));

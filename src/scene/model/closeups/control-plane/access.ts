@@ -44,12 +44,13 @@ const maxRows = 4;
 /** In resources. */
 const broadRole = 20;
 
-function rulesOf(snapshot: Snapshot, { roleRef, metadata }: RoleBinding) {
-  const role =
-    roleRef.kind === 'Role'
-      ? snapshot.get<Role>('Role', metadata.namespace ?? '', roleRef.name)
-      : snapshot.get<Role>('ClusterRole', '', roleRef.name);
+const versionsOfRole = (snapshot: Snapshot, { roleRef: { kind, name }, metadata }: RoleBinding) =>
+  kind === 'Role'
+    ? snapshot.versions<Role>(kind, metadata.namespace ?? '', name)
+    : snapshot.versions<Role>('ClusterRole', '', name);
 
+function rulesOf(snapshot: Snapshot, binding: RoleBinding) {
+  const role = versionsOfRole(snapshot, binding).at(-1)?.object;
   return role && (role.rules ?? []);
 }
 
@@ -130,14 +131,8 @@ function subjectOf({ user, groups: [group = ''] }: Requester): Named {
 }
 
 /** The rules that the latest edit added to a binding's role. They go first in the grid. */
-function newRules(
-  snapshot: Snapshot,
-  { roleRef: { kind, name }, metadata }: RoleBinding,
-): readonly PolicyRule[] {
-  const versions =
-    kind === 'Role'
-      ? snapshot.versions<Role>(kind, metadata.namespace ?? '', name)
-      : snapshot.versions<Role>('ClusterRole', '', name);
+function newRules(snapshot: Snapshot, binding: RoleBinding): readonly PolicyRule[] {
+  const versions = versionsOfRole(snapshot, binding);
   const [old = [], now = []] = [-2, -1].map((at) => versions.at(at)?.object?.rules ?? []);
   return now.filter((rule) => !old.some((each) => sameJson(each, rule)));
 }

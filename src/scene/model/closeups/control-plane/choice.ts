@@ -81,8 +81,7 @@ function capacityOf(
 }
 
 function refusedRows(snapshot: Snapshot, { filters, room }: Decision): readonly RefusedNodes[] {
-  const groups = new Map<string, { plugin: string; taint: string | undefined; nodes: string[] }>();
-  const reasons = new Map<string, string>();
+  const groups = new Map<string, Omit<RefusedNodes, 'nodes' | 'room'> & { nodes: string[] }>();
   for (const [node, { plugin, reasons: own }] of Object.entries(filters)) {
     // The scheduler's message does not identify the taint, so if there are several we can't tell
     // which one it was.
@@ -91,16 +90,16 @@ function refusedRows(snapshot: Snapshot, { filters, room }: Decision): readonly 
     );
     const [key, ...otherKeys] = new Set(taints.map((taint) => taint.key));
     const taint = plugin === 'TaintToleration' && otherKeys.length === 0 ? key : undefined;
-    const id = `${own.join(', ')} ${taint}`;
-    reasons.set(id, own.join(', '));
+    const reason = own.join(', ');
+    const id = `${reason} ${taint}`;
 
-    const group = groups.get(id) ?? { plugin, taint, nodes: [] };
+    const group = groups.get(id) ?? { plugin, reason, taint, nodes: [] };
     group.nodes.push(node);
     groups.set(id, group);
   }
 
-  const rows = [...groups].map(([id, { plugin, taint, nodes }]) => {
-    const reason = reasons.get(id) ?? '';
+  const rows = [...groups.values()].map(({ nodes, ...group }) => {
+    const { reason } = group;
     const lacking = reason.includes('Insufficient cpu') ? 'cpuMilli' : 'memoryBytes';
     const rooms = /Insufficient (cpu|memory)/.test(reason)
       ? nodes.flatMap((node) => capacityOf(room[node], lacking) ?? [])
@@ -108,9 +107,7 @@ function refusedRows(snapshot: Snapshot, { filters, room }: Decision): readonly 
     const free = ({ allocatable, requested }: Capacity) => allocatable - requested;
     return {
       nodes: truncate(nodes.sort(ascending).map(shortMachine), maxNamesInRow),
-      plugin,
-      reason,
-      taint,
+      ...group,
       room: rooms.sort((a, b) => free(b) - free(a))[0],
     };
   });

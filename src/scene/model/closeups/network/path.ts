@@ -2,7 +2,6 @@
 import { parseAddress } from '#wire/address.ts';
 import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
-import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
 import { trafficRulesOf, type Direction } from '#api/networking/policy-rules.ts';
 import { formatSelector, toSelector } from '#api/meta/labels.ts';
@@ -12,7 +11,7 @@ import { parseRef, type Entry, type Ref } from '../../catalog.ts';
 import { shortList, shortMachine, shortPod } from '../../../record/names.ts';
 import { labelTexts } from '../match/table.ts';
 import { podTile, truncate, type PodTile, type Truncated } from '../pod-tile.ts';
-import { isSliceOf, rulesOf } from './service.ts';
+import { rulesOf, endpointsIn } from './service.ts';
 import { ofType, type Snapshot, type Version } from '../../snapshot.ts';
 import type { Call } from '../subject.ts';
 import { failureAt } from '../../causes/call.ts';
@@ -268,11 +267,9 @@ function endpointsOf(addresses: readonly string[], target: string): NonNullable<
 
 /** Without a ready endpoint, kube-proxy deliberately uses one that still serves while it terminates. */
 const isDraining = (snapshot: Snapshot, { namespace, name }: Entry<Service>, ip: string): boolean =>
-  snapshot
-    .list<EndpointSlice>('EndpointSlice', namespace)
-    .filter((slice) => isSliceOf(slice, name))
-    .flatMap((slice) => slice.endpoints ?? [])
-    .some(({ addresses, conditions }) => addresses.includes(ip) && conditions?.serving);
+  endpointsIn(snapshot, namespace, name).some(
+    ({ addresses, conditions }) => addresses.includes(ip) && conditions?.serving,
+  );
 
 /** Adds a box and a hop for each NAT rule that the packet met. */
 function followRules(snapshot: Snapshot, { path, remote }: Call, stops: Stop[], hops: Hop[]): void {

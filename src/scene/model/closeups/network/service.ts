@@ -91,6 +91,13 @@ export const isSliceOf = (slice: EndpointSlice | undefined, service: string): bo
   slice?.metadata.labels?.['kubernetes.io/service-name'] === service;
 
 /** The API treats a missing condition as ready. */
+/** Unlike `Application.endpointsOf`, this includes those that aren't ready. */
+export const endpointsIn = (snapshot: Snapshot, namespace: string, service: string) =>
+  snapshot
+    .list<EndpointSlice>('EndpointSlice', namespace)
+    .filter((slice) => isSliceOf(slice, service))
+    .flatMap((slice) => slice.endpoints ?? []);
+
 export const isReadyEndpoint = ({ conditions }: Endpoint): boolean => conditions?.ready !== false;
 
 /**
@@ -153,10 +160,7 @@ export function serviceModel(
   if (spec?.selector === undefined || spec.type === 'ExternalName') return undefined;
 
   const { selector } = spec;
-  const endpoints = snapshot
-    .list<EndpointSlice>('EndpointSlice', namespace)
-    .filter((slice) => isSliceOf(slice, name))
-    .flatMap((slice) => slice.endpoints ?? []);
+  const endpoints = endpointsIn(snapshot, namespace, name);
   const byNode = rulesOf(snapshot, `${namespace}/${name}`);
   const rules = [...byNode.values()];
   // Rules that prefer nearby pods differ between nodes on purpose, so they count together.

@@ -9,6 +9,7 @@ import { podRecord } from '../../../record/reducers/pods.ts';
 import { isOwnedBy } from '../pod-tile.ts';
 import { ofType, type Snapshot } from '../../snapshot.ts';
 import { visitorBuckets } from '../visitors.ts';
+import { sumOf } from '../../../record/request-counts.ts';
 
 export interface RolloutSubject {
   readonly name: 'rollout';
@@ -168,8 +169,7 @@ export function rolloutModel(
   counts.failing += unreported;
   if (unreported > 0) columns.push({ ...counts });
 
-  const wantedBy = (some: readonly ReplicaSet[]) =>
-    some.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
+  const wantedBy = (some: readonly ReplicaSet[]) => sumOf(some, ({ spec }) => spec.replicas ?? 0);
   const wantedNew = wantedBy(current === undefined ? [] : [current]);
   const wantedOld = wantedBy(sets) - wantedNew;
   const planned = Math.max(0, wantedNew - counts.ready - counts.starting - counts.failing);
@@ -195,7 +195,6 @@ export function rolloutModel(
     skipped,
     tookMs: Math.max(0, (doneMs ?? changes.at(-1)?.atMs ?? 0) - startMs),
     isDone: isDone && previous !== undefined,
-    lostRequests:
-      visitors.length === 0 ? undefined : visitors.reduce((sum, { failed }) => sum + failed, 0),
+    lostRequests: visitors.length === 0 ? undefined : sumOf(visitors, ({ failed }) => failed),
   };
 }

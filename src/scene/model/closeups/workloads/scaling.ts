@@ -1,6 +1,7 @@
 // The close-up of an autoscaler: the load, utilization against its target, and the replicas over
 // time.
 import type { HorizontalPodAutoscaler } from '#api/generated/autoscaling-v2.ts';
+import { findCondition } from '#api/meta/conditions.ts';
 import { parseRef, refOf, type Ref } from '../../catalog.ts';
 import type { Period } from './clocks.ts';
 import type { Snapshot } from '../../snapshot.ts';
@@ -72,7 +73,7 @@ export function scalingModel(
         return value === undefined ? [] : [{ fromMs: Math.max(atMs, fromMs), value }];
       });
   const conditionOf = (each: HorizontalPodAutoscaler | undefined, type: string) =>
-    each?.status?.conditions?.find((condition) => condition.type === type);
+    findCondition(each?.status?.conditions, type);
   const lastDecided = versions.findLastIndex(
     ({ object }) => conditionOf(object, 'AbleToScale')?.reason !== 'ScaleDownStabilized',
   );

@@ -1,7 +1,13 @@
 // What happens to a running container: probes, exits, restarts and termination.
 import { defineTexts, type Sentence } from '#text/text.ts';
 import { isReady, isTerminating } from '#api/core/pod-state.ts';
-import { effectsOf, hasType, isAction, type Effect } from '../../../judge/effects/effect.ts';
+import {
+  effectsOf,
+  hasType,
+  isAction,
+  userWrites,
+  type Effect,
+} from '../../../judge/effects/effect.ts';
 import {
   defineExplainer,
   settingsOfPod,
@@ -79,8 +85,8 @@ const isLive = (effect: Effect, story: StoryContext) =>
 /** Whether the user has written something that this pod uses, which it hasn't been started with yet. */
 function isOlderThanItsConfiguration({ pod, object }: Effect, effects: readonly Effect[]): boolean {
   const used = pod ? referencesOf(pod).map(({ target }) => target) : [];
-  const isWritten = effectsOf(effects, 'write').some(
-    (each) => each.actor === 'user' && !each.data.isGone && used.includes(each.object ?? ''),
+  const isWritten = userWrites(effects).some(
+    (each) => !each.data.isGone && used.includes(each.object ?? ''),
   );
 
   return isWritten && !effects.some((each) => each.object === object && isAttempt(each));

@@ -59,7 +59,7 @@ const texts = defineTexts('explain.fault-kinds', {
 });
 
 const restartWaitMs = 15_000;
-const yearMs = 365 * 86_400_000;
+export const yearMs = 365 * 86_400_000;
 /** The kubelet keeps a pressure condition for five minutes. */
 const pressureWaitMs = 320_000;
 /** A late heartbeat still counts, so a slow link takes longer to show than a cut. */

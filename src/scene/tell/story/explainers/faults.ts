@@ -23,7 +23,7 @@ import { shortList, shortMachine } from '../../../record/names.ts';
 import { machineElementId, componentElementId } from '../story.ts';
 import { findEmptyEtcd } from '../../../judge/diagnosis/cluster-rules/etcd-started-empty.ts';
 import { siblingGapMs } from '../outline.ts';
-import { faultSteps, repairSteps } from './fault-kinds.ts';
+import { faultSteps, repairSteps, yearMs } from './fault-kinds.ts';
 import { factsOf } from '../../../model/facts/facts.ts';
 import { terms } from './kinds.ts';
 
@@ -93,7 +93,6 @@ const texts = defineTexts('explain.faults', {
  */
 const faultWaitMs = 80_000;
 const repairWaitMs = 30_000;
-const yearMs = 365 * 86_400_000;
 const agents = ['kubelet', 'containerd', 'kube-apiserver', 'kube-proxy', 'calico-node'] as const;
 
 const machineView = (machine: string) =>

@@ -6,7 +6,7 @@ import { findKindDefinition } from '#api/meta/structure.ts';
 import { templateFields } from '../../../model/relations.ts';
 import { diffFields } from '../../../model/closeups/change.ts';
 import { ofType } from '../../../model/snapshot.ts';
-import { effectsOf, isHelmRecord, type Effect } from '../../../judge/effects/effect.ts';
+import { isHelmRecord, userWrites, type Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, isInFocus, type Draft, type StoryContext } from '../explainer.ts';
 import { shortList, spokenName } from '../../../record/names.ts';
 import { namesField } from '../../../record/request.ts';
@@ -170,9 +170,7 @@ export const notableFields = defineExplainer({
     const request = story.at(effect).request(arrival)?.request;
     const body = request?.body;
     const sent = body?.kind === object.kind ? (body as ApiObject) : object;
-    const isAlone = effectsOf(story.effects, 'write').every(
-      (each) => each.actor !== 'user' || each.object === effect.object,
-    );
+    const isAlone = userWrites(story.effects).every((each) => each.object === effect.object);
     const maxSteps = isAlone || story.followed.workload !== undefined ? 3 : 1;
     const steps =
       before === undefined

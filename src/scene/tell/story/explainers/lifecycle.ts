@@ -3,7 +3,7 @@ import { defineTexts } from '#text/text.ts';
 import { parseRef } from '../../../model/catalog.ts';
 import { isUsersPod, podsOn } from '../../../model/closeups/match/nodes.ts';
 import { kindAndName } from '../../../model/closeups/match/objects.ts';
-import { effectsOf, isAction, type Effect } from '../../../judge/effects/effect.ts';
+import { effectsOf, isAction, userWrites, type Effect } from '../../../judge/effects/effect.ts';
 import {
   kindsAndNamesOf,
   sentenceAbout,
@@ -133,7 +133,7 @@ export const namespaceDefaults = defineExplainer({
     const isInFile = effectsOf(effects, 'kubectl.loaded').some(
       ({ data }) => data.objects.length > 1,
     );
-    const written = effectsOf(effects, 'write').filter(({ actor }) => actor === 'user');
+    const written = userWrites(effects);
     if (isInFile || !isMainCommand || written.length > 1) return;
 
     const objects = group.map(({ object = '' }) => ({ ref: object, uses: [] }));

@@ -16,7 +16,16 @@ import type { Call } from '../../../model/closeups/subject.ts';
 import type { Beat } from '../beats.ts';
 import type { Snapshot } from '../../../model/snapshot.ts';
 import { aboutStandIn } from '../states/workloads.ts';
-import { effectsOf, hasType, type Effect } from '../../../judge/effects/effect.ts';
+import {
+  effectsOf,
+  hasType,
+  isDial,
+  dialTypes,
+  remoteOf,
+  responseTo,
+  type Effect,
+  type Dial,
+} from '../../../judge/effects/effect.ts';
 import { programOf } from '../../../judge/effects/read-effect.ts';
 import { defineExplainer, keyOf, lastOf, type Draft, type StoryContext } from '../explainer.ts';
 import { actorElementId, apiServerElementId, arrow } from '../step.ts';
@@ -63,8 +72,6 @@ const texts = defineTexts('explain.network', {
   caller: 'This is a separate **connection**, opened by {{name}}.',
 });
 
-type Dial = Effect<'net.opened' | 'net.failed' | 'net.unanswered' | 'net.dropped'>;
-
 const beats: Readonly<Record<HopKind, Beat>> = {
   dns: 'dns',
   nat: 'service',
@@ -77,11 +84,6 @@ const beats: Readonly<Record<HopKind, Beat>> = {
   container: 'kubelet',
 };
 
-const dials = ['net.opened', 'net.failed', 'net.unanswered', 'net.dropped'] as const;
-const isDial = (effect: Effect): effect is Effect & Dial =>
-  dials.some((type) => hasType(effect, type));
-const remoteOf = ({ data }: Dial): string =>
-  data.type === 'net.dropped' ? (data.dial?.remote ?? data.target) : data.remote;
 const hostOf = (address: string) => parseAddress(address).host;
 const portOf = (address: string) => address.slice(address.lastIndexOf(':') + 1);
 const isLoopback = (address: string) => address.startsWith('127.');
@@ -100,12 +102,6 @@ function lookupsOf(answers: readonly Effect<'coredns.answered'>[]): Call['lookup
 const callerOf = (dial: Dial, story: StoryContext): Pod | undefined =>
   podsOn(story.at(dial), dial.place.machine).find(({ metadata }) =>
     dial.place.process.split('/').includes(metadata.name),
-  );
-
-/** The HTTP response that came over a connection. */
-const responseTo = ({ data }: Dial, effects: readonly Effect[]) =>
-  effectsOf(effects, 'response').find(
-    (each) => data.type === 'net.opened' && each.data.connection === data.connection,
   );
 
 const findTunnel = (effects: readonly Effect[]) =>
@@ -251,7 +247,7 @@ function lateErrorOf(dial: Dial, story: StoryContext): Effect | undefined {
 
 export const connection = defineExplainer({
   name: 'connection',
-  on: dials,
+  on: dialTypes,
   beat: 'routing',
   matches: (dial, story) => !isToKubectl(dial) && !isTunnelEnd(dial) && !isRelay(dial, story),
   key: (dial) => `${dial.data.source} ${remoteOf(dial)}`,

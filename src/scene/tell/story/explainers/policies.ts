@@ -4,7 +4,7 @@ import { defineTexts } from '#text/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { parseRef } from '../../../model/catalog.ts';
 import { summarizeWrite } from '../cause-tree.ts';
-import { effectsOf, versionsOf } from '../../../judge/effects/effect.ts';
+import { effectsOf, versionsOf, userWrites } from '../../../judge/effects/effect.ts';
 import { defineExplainer, lastOf, nameOf } from '../explainer.ts';
 import { policyDirections, selectedByPolicy } from '../states/policies.ts';
 import { stateStep } from '../states/states.ts';
@@ -47,7 +47,7 @@ export const policyStatus = defineExplainer({
   matches: ({ object, data }, { effects }) =>
     ['PodDisruptionBudget', 'ResourceQuota'].includes(data.object.kind) &&
     data.subresource === 'status' &&
-    effectsOf(effects, 'write').some((each) => each.actor === 'user' && each.object === object),
+    userWrites(effects).some((each) => each.object === object),
   key: ({ data }) => data.object.kind,
   *explain(group, story) {
     const effect = lastOf(group);

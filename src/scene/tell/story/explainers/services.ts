@@ -11,6 +11,7 @@ import {
   effectsOf,
   endpointChange,
   versionsOf,
+  userWrites,
   type Effect,
 } from '../../../judge/effects/effect.ts';
 import {
@@ -199,9 +200,8 @@ export const proxyRules = defineExplainer({
       .flatMap(({ data }) => Object.entries(data.backends))
       .filter(([, backends]) => backends.length > 0);
     // Rules change with every endpoint. They are worth a step only for a Service that the user wrote.
-    const write = effectsOf(story.effects, 'write').find(
+    const write = userWrites(story.effects).find(
       (each) =>
-        each.actor === 'user' &&
         versionsOf(each, 'Service').after?.spec.selector &&
         routed.some(([port]) => serviceOfRule(port) === keyOf(each)),
     );

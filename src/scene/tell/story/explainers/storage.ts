@@ -4,7 +4,7 @@ import type { Pod } from '#api/generated/core-v1.ts';
 import { refOf, type Ref } from '../../../model/catalog.ts';
 import { withoutUsual } from '../../../model/closeups/usual-values.ts';
 import { summarizeWrite } from '../cause-tree.ts';
-import { effectsOf, isAction, versionsOf, type Effect } from '../../../judge/effects/effect.ts';
+import { isAction, versionsOf, userWrites, type Effect } from '../../../judge/effects/effect.ts';
 import { defineExplainer, nameOf } from '../explainer.ts';
 import { stateStep } from '../states/states.ts';
 import { sectionsOf } from '../reference/sections.ts';
@@ -142,9 +142,8 @@ export const dataAfterDeletion = defineExplainer({
   matches: (effect, { effects }) =>
     isAction(effect, 'delete', 'Pod') &&
     // A namespace takes its claims with it, and a rollout is about something else.
-    effectsOf(effects, 'write').some(
+    userWrites(effects).some(
       (each) =>
-        each.actor === 'user' &&
         (each.data.action === 'delete' || scalesDown(each)) &&
         (each.object === effect.object || each.object === effect.workload),
     ) &&

@@ -62,10 +62,8 @@ export const volumeState: DescribeState<'PersistentVolume'> = ({ name: fullName,
   };
 };
 
-export const storageClassState: DescribeState<'StorageClass'> = ({ name, object }) => {
-  return {
-    sentence: (isDefaultStorageClass(object) ? texts.default : texts.named)({ name }),
-    about: kindTerms.StorageClass(),
-    closeUp: undefined,
-  };
-};
+export const storageClassState: DescribeState<'StorageClass'> = ({ name, object }) => ({
+  sentence: (isDefaultStorageClass(object) ? texts.default : texts.named)({ name }),
+  about: kindTerms.StorageClass(),
+  closeUp: undefined,
+});
