@@ -20,7 +20,6 @@ const texts = defineTexts('overview.images', {
   cached: 'Images on this machine',
   pulling: 'pulling from {{registry}}',
   CONTAINER_CREATED: 'created',
-  CONTAINER_RUNNING: 'running',
   CONTAINER_EXITED: 'exited ({{code}})',
   CONTAINER_UNKNOWN: 'unknown',
   holders: 'Cached on',
@@ -69,7 +68,7 @@ function containerBoxes(
     const stopped = code === 0 ? undefined : 'bad';
     return {
       label,
-      note: texts[state]({ code }),
+      note: state === 'CONTAINER_RUNNING' ? common.running() : texts[state]({ code }),
       look: state === 'CONTAINER_RUNNING' ? 'filled' : stopped,
       pod,
     };

@@ -21,7 +21,6 @@ const texts = defineTexts('overview.pod', {
   node: 'Node',
   restarts: 'Restarts',
   port: 'port {{ports}}',
-  noTraffic: 'not a ready endpoint',
   noProbes: 'no probes',
   passes: '{{kind}} passes',
   fails: '{{kind}} fails',
@@ -127,7 +126,7 @@ function servicesOf(objects: readonly ObjectRecord[], pod: PodRecord): readonly 
           each.readyPods?.includes(pod.name),
       );
       const box = { label: `Service ${name}`, id, pod: pod.id };
-      if (!isEndpoint) return { ...box, line: texts.noTraffic(), tone: 'none' };
+      if (!isEndpoint) return { ...box, line: common.noEndpoint(), tone: 'none' };
 
       return {
         ...box,

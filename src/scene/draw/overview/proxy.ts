@@ -19,7 +19,6 @@ const texts = defineTexts('overview.proxy', {
   updated: 'Last change',
   from: 'Traffic to',
   to: 'goes to',
-  gone: 'not a ready endpoint',
   missing: 'has no rule yet',
   noRules: 'no rules',
   nowhere: 'no usable endpoints',
@@ -96,7 +95,13 @@ function fanOf(snapshot: Snapshot, service: ReturnType<typeof compare>): Fan {
   const isEven = backends.length > 1 && spec?.sessionAffinity !== 'ClientIP';
   const line = isEven ? `1/${backends.length}` : undefined;
   const spokes: Spoke[] = [
-    ...gone.map((ip): Spoke => ({ label: ip, note: texts.gone(), look: 'bad', tone: 'bad', line })),
+    ...gone.map((ip): Spoke => ({
+      label: ip,
+      note: common.noEndpoint(),
+      look: 'bad',
+      tone: 'bad',
+      line,
+    })),
     ...missing.map((ip): Spoke => ({
       ...boxAt(ip),
       note: texts.missing(),

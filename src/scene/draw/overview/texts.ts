@@ -11,6 +11,7 @@ export const common = defineTexts('overview', {
   running: 'running',
   stopped: 'not running',
   unready: 'not ready',
+  noEndpoint: 'not a ready endpoint',
   deleted: 'deleted',
   more: 'and {{count}} more',
   share: '{{count}} of {{all}}',

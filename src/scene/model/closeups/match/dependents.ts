@@ -4,16 +4,14 @@ import { defineTexts } from '#text/text.ts';
 import type { Catalog, Entry, Ref } from '../../catalog.ts';
 import { referencesOf } from '../../relations.ts';
 import { kindAndName } from './objects.ts';
-import type { Candidate, MatchTable } from './table.ts';
+import { tableTexts, type Candidate, type MatchTable } from './table.ts';
 
 const texts = defineTexts('match.dependents', {
-  objects: 'Objects',
   relation: 'Relation',
   owned: 'Owned by {{name}}',
   released: 'No longer owned by {{name}}',
   uses: 'Refers to {{name}}',
   deleted: 'Deleted',
-  terminating: 'Terminating',
   exists: 'Still exists',
 });
 
@@ -35,7 +33,7 @@ export function dependentsTable(
       return { ...row, verdict: 'neutral', result: texts.exists() };
 
     const values = metadata.finalizers ?? [];
-    return { ...row, values, verdict: 'later', result: texts.terminating() };
+    return { ...row, values, verdict: 'later', result: tableTexts.terminating() };
   }
 
   function isReleased(dependent: Entry, owner: Entry): boolean {
@@ -58,7 +56,7 @@ export function dependentsTable(
     }
   }
 
-  const columns = [texts.objects(), texts.relation()] as const;
+  const columns = [tableTexts.objects(), texts.relation()] as const;
   const deleted = before.find(ref);
   if (deleted === undefined) return { columns, candidates: [] };
 

@@ -10,7 +10,7 @@ import { isSystemNamespace } from '../../application.ts';
 import { shortMachine } from '../../../record/names.ts';
 import { podTile } from '../pod-tile.ts';
 import type { Snapshot } from '../../snapshot.ts';
-import { labelTexts, type Candidate, type MatchTable } from './table.ts';
+import { labelTexts, tableTexts, type Candidate, type MatchTable } from './table.ts';
 import { factsOf } from '../../facts/facts.ts';
 
 const texts = defineTexts('match.node', {
@@ -27,7 +27,6 @@ const texts = defineTexts('match.node', {
   obstacle: 'Taints and labels',
   eligible: 'Eligible for a pod',
   untolerated: 'Not tolerated',
-  unselected: 'Not selected',
   elsewhere: 'Also runs on',
   nowhere: 'No other machine',
   stopped: 'Not running',
@@ -135,7 +134,7 @@ export function daemonSetTable(snapshot: Snapshot, namespace: string, name: stri
     const row = { name: shortMachine(node.metadata.name), values };
     if (taint !== undefined) return { ...row, verdict: 'neutral', result: texts.untolerated() };
     if (selects?.(node.metadata.name, labels) === false)
-      return { ...row, verdict: 'neutral', result: texts.unselected() };
+      return { ...row, verdict: 'neutral', result: tableTexts.unselected() };
 
     return { ...row, verdict: 'good', result: texts.eligible() };
   });

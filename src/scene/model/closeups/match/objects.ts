@@ -10,7 +10,7 @@ import { compareQuantity, quantityOf } from '#api/meta/quantity.ts';
 import { parseRef, refOf, type Ref } from '../../catalog.ts';
 import { spokenName } from '../../../record/names.ts';
 import type { Snapshot } from '../../snapshot.ts';
-import type { Candidate, MatchTable } from './table.ts';
+import { tableTexts, type Candidate, type MatchTable } from './table.ts';
 
 const texts = defineTexts('match.object', {
   volumes: 'PersistentVolumes',
@@ -23,7 +23,6 @@ const texts = defineTexts('match.object', {
   full: 'Used up',
   exceeded: 'The request would exceed it',
   room: 'Below the limit',
-  objects: 'Objects',
   uses: 'Selects or uses',
   stored: 'Stored',
   queued: 'Up next',
@@ -109,7 +108,7 @@ export function objectTable(
       .some(({ kind, namespace, name }) => refOf(kind, namespace, name) === ref);
 
   return {
-    columns: [texts.objects(), texts.uses()],
+    columns: [tableTexts.objects(), texts.uses()],
     candidates: objects.map(({ ref, uses }) => {
       const row = { name: kindAndName(ref), values: uses.slice(0, 2).map(kindAndName) };
       if (!isStored(ref))

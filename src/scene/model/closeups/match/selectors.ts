@@ -15,16 +15,14 @@ import { shortMachine } from '../../../record/names.ts';
 import { podTile } from '../pod-tile.ts';
 import type { Snapshot } from '../../snapshot.ts';
 import { outageOf } from './nodes.ts';
-import { labelTexts, type Candidate, type MatchTable } from './table.ts';
+import { labelTexts, tableTexts, type Candidate, type MatchTable } from './table.ts';
 
 const texts = defineTexts('match.selector', {
   pods: 'Pods in {{namespace}}',
   labels: 'Labels',
   noLabel: 'No such label',
-  unselected: 'Not selected',
   ready: 'Selected and ready',
   unready: 'Selected, not ready',
-  terminating: 'Terminating',
   off: '{{node}} is powered off',
   cut: '{{node}} is cut off',
   isolated: 'Selected',
@@ -48,7 +46,7 @@ function selectorTable(
       return { ...row, valuesVerdict: 'good', ...judge(pod) };
 
     const note = values.length === 0 ? texts.noLabel() : undefined;
-    return { ...row, note, verdict: 'neutral', result: texts.unselected() };
+    return { ...row, note, verdict: 'neutral', result: tableTexts.unselected() };
   });
   const closeness = ({ verdict, values }: Candidate) =>
     values.length + Number(verdict !== 'neutral');
@@ -60,7 +58,7 @@ const termsOf = (selector: Selector): readonly string[] =>
   selector.length === 0 ? ['{}'] : selector.map((term) => formatSelector([term]));
 
 function evaluateReadiness(pod: Pod): MatchResult {
-  if (isTerminating(pod)) return { verdict: 'bad', result: texts.terminating() };
+  if (isTerminating(pod)) return { verdict: 'bad', result: tableTexts.terminating() };
   if (!isReady(pod)) return { verdict: 'later', result: texts.unready() };
   return { verdict: 'good', result: texts.ready() };
 }

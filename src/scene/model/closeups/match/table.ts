@@ -1,5 +1,5 @@
 // The shape of the `match` close-up: a rule, and each candidate with its deciding field.
-import type { Sentence } from '#text/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import type { Labels } from '#api/meta/labels.ts';
 import type { PodTile, Truncated } from '../pod-tile.ts';
 
@@ -39,3 +39,10 @@ export const labelTexts = (labels: Labels = {}, keys?: readonly string[]): reado
   Object.entries(labels)
     .filter(([key]) => keys?.includes(key) ?? true)
     .map((label) => label.join('='));
+
+/** The words that several tables use. */
+export const tableTexts = defineTexts('match.table', {
+  objects: 'Objects',
+  terminating: 'Terminating',
+  unselected: 'Not selected',
+});
