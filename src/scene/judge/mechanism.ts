@@ -19,9 +19,6 @@ export interface Mechanism {
   readonly workers: readonly string[];
 }
 
-const isSilent = (snapshot: Snapshot, worker: string): boolean =>
-  factsOf(snapshot).node(worker).outages.length > 0;
-
 function findSilenced(
   faults: readonly LoggedFault[],
   before: Snapshot,
@@ -29,13 +26,13 @@ function findSilenced(
 ): readonly string[] {
   // A worker that was silent already still loses its pods with its power.
   const isNews = (worker: string) =>
-    !isSilent(before, worker) ||
+    !factsOf(before).isLost(worker) ||
     faults.some(({ kind, machine }) => kind === 'power' && machine === worker);
   const hasOwnPods = (node: string) =>
     after.records('pod').some((pod) => pod.node === node && isOwn(pod));
   const silenced = after
     .records('machine')
-    .filter(({ name }) => isSilent(after, name) && isNews(name))
+    .filter(({ name }) => factsOf(after).isLost(name) && isNews(name))
     .filter(({ role, name }) => role === 'worker' || hasOwnPods(name))
     .map(({ name }) => name);
   const hosts = after

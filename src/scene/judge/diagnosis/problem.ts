@@ -283,8 +283,7 @@ export function reportedFirst(
 ): readonly Entry<Pod>[] {
   if (app.infrastructure.outages.length === 0) return pods;
 
-  const isLost = ({ object }: Entry<Pod>) =>
-    factsOf(app).node(object.spec?.nodeName ?? '').outages.length > 0;
+  const isLost = ({ object }: Entry<Pod>) => factsOf(app).isLost(object.spec?.nodeName ?? '');
 
   return pods.toSorted((a, b) => Number(isLost(a)) - Number(isLost(b)));
 }

@@ -48,14 +48,12 @@ export const fragileDataIn = (app: Application): string =>
 const restartsOf = ({ object }: Entry<Pod>, container: string): number =>
   object.status?.containerStatuses?.find(({ name }) => name === container)?.restartCount ?? 0;
 
-const isLost = (app: Application, node: string): boolean =>
-  factsOf(app).node(node).outages.length > 0;
-
 /** Undefined if the user has deleted the volume since. */
 function fateOfVolume({ volume }: StoredData, node: string, later: Application): Fate | undefined {
   if (volume === undefined) return { fate: 'intact' };
   if (later.catalog.find(volume.ref)?.uid !== volume.uid) return undefined;
-  if (!isLost(later, node) || nodeOfVolume(volume.object) !== node) return { fate: 'intact' };
+  if (!factsOf(later).isLost(node) || nodeOfVolume(volume.object) !== node)
+    return { fate: 'intact' };
 
   const { storageClassName = '', local } = volume.object.spec;
   const { provisioner } = later.catalog.get('StorageClass', '', storageClassName)?.object ?? {};
@@ -73,7 +71,7 @@ function fateOnNode(
   const { pods } = later.workload(earlier.ref) ?? {};
   if (pods === undefined) return undefined;
 
-  const isNodeLost = isLost(later, nodeOf(pod));
+  const isNodeLost = factsOf(later).isLost(nodeOf(pod));
   const same = pods.find((each) => each.uid === pod.uid && isAlive(each));
   const running = pods.filter((each) => isPodRunning(recordOf(later, each)));
   const isNew = ({ uid }: Entry) => !earlier.pods.some((old) => old.uid === uid);

@@ -138,3 +138,11 @@ export function lookInside(
     containers,
   };
 }
+
+/** How long a probe may keep failing before that counts. */
+export function secondsToFail(probe: Probe | undefined): number {
+  if (probe === undefined) return 0;
+
+  const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe;
+  return initialDelaySeconds + periodSeconds * failureThreshold;
+}

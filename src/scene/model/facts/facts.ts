@@ -174,6 +174,11 @@ export class Facts {
     );
   }
 
+  /** Whether an outage keeps the node from reporting. */
+  isLost(node: string): boolean {
+    return this.node(node).outages.length > 0;
+  }
+
   /** The timer about a node or a pod (`namespace/name`), if one is running and can end. */
   timer(reason: WaitRecord['reason'], subject: string): WaitRecord | undefined {
     return this.findTimers().find(

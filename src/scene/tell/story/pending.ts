@@ -1,8 +1,9 @@
 // How long a story waits for more effects, based on the objects that it has touched.
 import { isReady, isTerminal } from '#api/core/pod-state.ts';
-import type { Pod, Probe } from '#api/generated/core-v1.ts';
+import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { valueAt } from '#lib/value-at.ts';
+import { secondsToFail } from '../../model/apps/pod-interior.ts';
 
 /** A container may crash just after becoming ready. */
 const settledSeconds = 3;
@@ -13,13 +14,6 @@ const jobSeconds = 180;
 /** How long the Job controller waits after this many failed pods. */
 const retrySeconds = (failed: number): number =>
   failed === 0 ? 0 : Math.min(5 * 2 ** failed, 360);
-
-function secondsToFail(probe: Probe | undefined): number {
-  if (probe === undefined) return 0;
-
-  const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe;
-  return initialDelaySeconds + periodSeconds * failureThreshold;
-}
 
 function podSeconds(pod: Pod): number {
   const { spec, metadata } = pod;

@@ -6,6 +6,7 @@ import { findCondition, isConditionTrue } from '#api/meta/conditions.ts';
 import { isOwn, isReady, type Application } from '../../../../model/application.ts';
 import { livePods, type Rule } from '../../problem.ts';
 import { hasClusterFault, isExplainedBy } from '../../routes.ts';
+import { secondsToFail } from '../../../../model/apps/pod-interior.ts';
 
 const texts = defineTexts('problem.pod-stuck', {
   title: '{{name}} isn’t becoming ready',
@@ -45,16 +46,8 @@ function findBlocker({ catalog }: Application, { spec, status }: Pod) {
 
 /** The time that the pod's own probes allow for startup. */
 function probeDelayMs({ spec }: Pod): number {
-  const seconds = spec.containers
-    .flatMap(({ startupProbe, readinessProbe }) =>
-      [startupProbe ?? [], readinessProbe ?? []].flat(),
-    )
-    .map(
-      ({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }) =>
-        initialDelaySeconds + periodSeconds * failureThreshold,
-    );
-
-  return 1000 * Math.max(0, ...seconds);
+  const probes = spec.containers.flatMap((each) => [each.startupProbe, each.readinessProbe]);
+  return 1000 * Math.max(0, ...probes.map(secondsToFail));
 }
 
 export const podStuck: Rule = {

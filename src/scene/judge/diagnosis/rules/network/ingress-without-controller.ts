@@ -52,31 +52,27 @@ export const ingressWithoutController: Rule = {
       const isTaken = (status?.loadBalancer?.ingress ?? []).length > 0 || servesIngresses(app);
       const hasClass =
         spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'];
-      const commands = ['kubectl get ingressclass', describe(ingress)];
       if (isTaken || (takesAll && hasClass === undefined)) continue;
 
       const { name } = ingress;
-      const title = texts.title();
+      const commands = ['kubectl get ingressclass', describe(ingress)];
+      const base = { about: ingress, title: texts.title(), commands };
       if (!app.workloads.some(isRouter))
         yield {
-          about: ingress,
-          title,
+          ...base,
           sentence: texts.usual({ name }),
           level: 'warning',
           groupKey: 'no controller',
           install: 'ingress',
-          commands,
         };
       else if (hasClass === undefined && classes.length > 0)
         yield {
-          about: ingress,
+          ...base,
           field: ['spec'],
-          title,
           sentence: (byDefault ? texts.early : texts.classless)({
             name,
             className: (byDefault ?? classes[0])?.name ?? '',
           }),
-          commands,
         };
       else if (hasClass !== undefined && classes.length > 0) {
         const params = {
@@ -88,19 +84,15 @@ export const ingressWithoutController: Rule = {
         // A missing `ingressClassName` is a broken reference, which has its own rule.
         if (controller === undefined && spec?.ingressClassName === undefined)
           yield {
-            about: ingress,
+            ...base,
             field: ['metadata', 'annotations'],
-            title,
             sentence: texts.otherClass(params),
-            commands,
           };
         else if (controller !== undefined && !isRunning(app, controller))
           yield {
-            about: ingress,
+            ...base,
             certainty: 'assumed',
-            title,
             sentence: texts.unserved({ ...params, controller }),
-            commands,
           };
       }
     }
