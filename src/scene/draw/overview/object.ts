@@ -1,5 +1,5 @@
 // The overview of an API object: a workload's revisions and pods, or another kind's relations.
-import { defineTexts, verbatim } from '#text/text.ts';
+import { defineTexts } from '#text/text.ts';
 import type { PodSpec } from '#api/generated/core-v1.ts';
 import { findKind } from '#api/registry.ts';
 import { first } from '#lib/order.ts';
@@ -26,6 +26,8 @@ const texts = defineTexts('overview.object', {
   requests: 'Requests',
   revision: 'Revision {{revision}}',
   sets: 'ReplicaSets',
+  // A translation names the kind in its own language.
+  kind: '{{kind}}',
   jobs: 'Jobs',
   noPods: 'no pods',
   uses: 'Refers to',
@@ -122,7 +124,7 @@ function workloadDiagram(snapshot: Snapshot, entry: Entry): Diagram {
   return {
     name: 'workload',
     blocks: fanTable(
-      owned.length > 0 ? heading : verbatim(entry.kind),
+      owned.length > 0 ? heading : texts.kind({ kind: entry.kind }),
       common.pods(),
       fans,
       groups.length,
@@ -146,7 +148,8 @@ function relationsDiagram(app: Application, entry: Entry): Diagram {
     from: { label: spokenName(entry.kind, entry.name), look: 'accent' },
     to: limitSpokes(targets.map(boxOf), 4),
   };
-  const blocks = targets.length > 0 ? fanTable(verbatim(entry.kind), texts.uses(), [fan]) : [];
+  const blocks =
+    targets.length > 0 ? fanTable(texts.kind({ kind: entry.kind }), texts.uses(), [fan]) : [];
 
   const all = [...catalog.all()];
   const related = [
