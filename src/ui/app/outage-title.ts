@@ -7,7 +7,7 @@ import { shortList, shortMachine } from '#scene/record/names.ts';
 import { machineFacts, type SceneState } from '../store/mirror/scene-store.ts';
 import { countServingPods } from './running-title.ts';
 
-const texts = defineTexts('outage', {
+const texts = defineTexts('outage-title', {
   noQuorum: "etcd has no quorum, so the cluster can't store any change.",
   unnoticedWithoutQuorum: "Without an etcd quorum, Kubernetes can't notice losing {{names, and}}.",
   unnoticedWithoutLoop: 'No controller manager is active to notice losing {{names, and}}.',
