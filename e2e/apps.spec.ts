@@ -89,7 +89,7 @@ test('the picture is read by keyboard, opens a pod, and is saved and embedded @l
 
   const inspector = page.locator('[data-inspector]');
   await page.locator('#cluster').press('Enter');
-  await page.getByRole('button', { name: /^NodePort web/ }).press('ArrowDown');
+  await page.getByRole('button', { name: /^web NodePort/ }).press('ArrowDown');
   await expect(page.locator('[data-object="Deployment/shop/web"] :focus')).toBeAttached();
 
   const web = page.getByRole('button', { name: /^Deployment web,/ });

@@ -91,7 +91,7 @@ test('a missing chunk is reported when a button needs it, and when the start doe
   page,
   terrarium,
 }) => {
-  await page.route(/\/(lesson-store|open-address)-[\w-]+\.js$/, (route) => route.abort());
+  await page.route(/\/(lesson-player|open-address)-[\w-]+\.js$/, (route) => route.abort());
   await terrarium.open();
   await terrarium.up(['m-k8s']);
   await page.locator('[data-lessons]').click();
@@ -101,7 +101,7 @@ test('a missing chunk is reported when a button needs it, and when the start doe
   await expect(page.locator('[data-failed="page"]')).toBeVisible();
   // Both errors are also logged to the console. Remove them, because the fixture expects no errors.
   expect(terrarium.errors.splice(0)).toEqual([
-    expect.stringContaining('lesson-store'),
+    expect.stringContaining('lesson-player'),
     expect.stringContaining('open-address'),
   ]);
 });
