@@ -1,22 +1,19 @@
 // Benchmarks 1,000 nodes in Chromium: startup, a rollout, and then drawing while the cluster runs.
 import { execFileSync } from 'node:child_process';
 import type { Browser, Page } from '@playwright/test';
-import { buildOnce, launch, serve } from './browser.ts';
+import { withPage } from './browser.ts';
 import { watchFrames } from './map.ts';
 import { rolledOut, thenWait } from './page.ts';
 import { podsPerNode } from './size.ts';
 
 const nodes = 1000;
+/** It only stops a page that hangs. 30,000 pods take minutes. */
+const limitMs = 15 * 60_000;
 
-export async function measureLargeTab(): Promise<Record<string, number>> {
-  buildOnce();
-
-  const browser = await launch();
-  const { server, url } = await serve();
-  try {
+export const measureLargeTab = (): Promise<Record<string, number>> =>
+  withPage(async (browser, url) => {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
-    page.setDefaultTimeout(0);
-    // There is no timeout, so a broken page would otherwise hang forever.
+    page.setDefaultTimeout(limitMs);
     page.on('pageerror', ({ message }) => void page.close({ reason: message }));
 
     const began = performance.now();
@@ -24,7 +21,7 @@ export async function measureLargeTab(): Promise<Record<string, number>> {
     await page.locator('[data-run="live"]').waitFor({ state: 'attached' });
 
     const tab1000NodesUsableMs = performance.now() - began;
-    await page.locator(`[aria-label="w${nodes}-k8s: Ready"]`).waitFor();
+    await page.locator(`[data-thing="machine:w${nodes}-k8s"][data-state="ready"]`).waitFor();
 
     const up = {
       tab1000NodesUsableMs,
@@ -41,14 +38,10 @@ export async function measureLargeTab(): Promise<Record<string, number>> {
       tab1000NodesPods: pods,
       tab1000NodesMegabytes: (await tabUsage(browser)).megabytes,
     };
-  } finally {
-    await browser.close();
-    server.kill();
-  }
-}
+  });
 
 async function rollOut(page: Page, pods: number): Promise<void> {
-  await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+  await page.locator('[data-tab="terminal"]').click();
 
   const line = page.locator('#terminal-line');
   await line.fill(

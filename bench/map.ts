@@ -38,15 +38,6 @@ export const watchFrames = (page: Page, durationMs: number) =>
     return { perSecond: (1000 * frames) / (performance.now() - began), longestTaskMs };
   }, durationMs);
 
-const applyToTokenMs = (page: Page) =>
-  page.evaluate(async () => {
-    const began = performance.now();
-    document.querySelector<HTMLElement>('[data-choice="apply"]')?.click();
-    while (document.querySelector('[data-token]') === null)
-      await new Promise(requestAnimationFrame);
-    return performance.now() - began;
-  });
-
 /** From a click to the first frame in which `shown` matches something. */
 export const clickToFrameMs = (page: Page, clicked: string, shown: string) =>
   page.locator(clicked).evaluate(async (element: HTMLElement, selector) => {
@@ -88,9 +79,8 @@ export async function measureMap(): Promise<Record<string, number>> {
 
   try {
     const first = await open('');
-    const mapIdlePercent = await loadOf(first);
     const idle = await watchFrames(first, restMs);
-    const mapFirstTokenMs = await applyToTokenMs(first);
+    await first.locator('[data-choice="apply"]').click();
     await first.locator('[data-conclusion]').waitFor();
 
     const clicks = await measureClicks(first);
@@ -123,11 +113,9 @@ export async function measureMap(): Promise<Record<string, number>> {
       ...clicks,
       mapRolloutFramesPerSecond: rollout.perSecond,
       mapRolloutLongestTaskMs: rollout.longestTaskMs,
-      mapIdlePercent,
       mapPausedPercent,
       mapIdleFramesPerSecond: idle.perSecond,
       mapFailureFramesPerSecond: failure.perSecond,
-      mapFirstTokenMs,
       mapSlowMotionFramesPerSecond: slow.perSecond,
       mapLongestTaskMs: Math.max(idle.longestTaskMs, slow.longestTaskMs),
     };

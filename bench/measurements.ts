@@ -23,18 +23,11 @@ import { measureFirstApply } from './first-apply.ts';
 import { measureReload } from './reload.ts';
 import { measureRollout } from './rollout.ts';
 import { measureSkip } from './skip.ts';
-import {
-  measureEmbedStart,
-  measureIdleDownload,
-  measureKoreanStart,
-  measureSlowStart,
-  measureStart,
-} from './start.ts';
+import { measureEmbedStart, measureKoreanStart, measureSlowStart, measureStart } from './start.ts';
 import { measureFigures, measureShare } from './figures.ts';
 import { measureTutorial } from './tutorial.ts';
 import { measureUndoInPage } from './undo-in-page.ts';
 import { measureMap } from './map.ts';
-import { measureMapLayout } from './map-layout.ts';
 import { measureLargeTab } from './large-tab.ts';
 import {
   measurePageMemory,
@@ -43,12 +36,7 @@ import {
   measureUndo,
 } from './way-back.ts';
 import { measureHeadless, measureNodes, measureScheduler } from './size.ts';
-import {
-  measureIngressTraffic,
-  measureRecording,
-  measureStories,
-  measureTraffic,
-} from './stories.ts';
+import { measureRecording, measureStories, measureTraffic } from './stories.ts';
 import { measureTimeline } from './timeline.ts';
 
 export interface Measurement {
@@ -125,15 +113,7 @@ export const measurements: readonly Measurement[] = [
     what: 'Undo and one command in Chromium, half a minute after an input: early, and at minute 30',
     figures: ['undoEarlyMs', 'undoEarlyCpuMs', 'undoAtMinute30Ms', 'undoAtMinute30CpuMs'],
     isUsual: true,
-    measure: () => measureUndoInPage('default'),
-  },
-  {
-    name: 'ha-page-undo',
-    what: "the same on `ha`, which a desktop's first visit shows",
-    figures: ['EarlyMs', 'EarlyCpuMs', 'AtMinute30Ms', 'AtMinute30CpuMs'].map(
-      (each) => `undoHa${each}`,
-    ),
-    measure: () => measureUndoInPage('ha'),
+    measure: measureUndoInPage,
   },
   {
     name: 'after-reading',
@@ -265,10 +245,8 @@ export const measurements: readonly Measurement[] = [
     name: 'map',
     what: 'the live map at rest, paused, and in slow motion with 10 nodes and 100 pods',
     figures: [
-      'IdlePercent',
       'PausedPercent',
       'IdleFramesPerSecond',
-      'FirstTokenMs',
       'SlowMotionFramesPerSecond',
       'LongestTaskMs',
       'RowClickMs',
@@ -283,12 +261,6 @@ export const measurements: readonly Measurement[] = [
     what: 'after an hour with 100 pods: opening the timeline against Apps, and a rollout in it against the map',
     figures: ['timelineOpenMs', 'appsOpenMs', 'timelineFramesPerSecond', 'machinesFramesPerSecond'],
     measure: measureTimeline,
-  },
-  {
-    name: 'map-layout',
-    what: "the map's layout of 100 workloads and 1,000 pods, grouping them into rows, and choosing what to fold",
-    figures: ['mapLayoutMs', 'mapRowsMs', 'mapFitMs'],
-    measure: measureMapLayout,
   },
   {
     name: 'scheduler',
@@ -395,12 +367,6 @@ export const measurements: readonly Measurement[] = [
     measure: measureKoreanStart,
   },
   {
-    name: 'download',
-    what: 'what a first visit downloads in an idle minute at 1.6 Mbit/s',
-    figures: ['firstMinuteKilobytes'],
-    measure: measureIdleDownload,
-  },
-  {
     name: 'page',
     what: 'the page in Chromium: the first story, then 1,000 replicas on 20 nodes; `Weak`: its main thread slowed four times',
     figures: ['', 'Weak'].flatMap((ending) => [
@@ -442,8 +408,8 @@ export const measurements: readonly Measurement[] = [
   },
   {
     name: 'reading',
-    what: 'the CPU of a page that is only being read, with software rendering',
-    figures: ['readingPercent'],
+    what: 'the CPU of a page that is only being read, with software rendering: untouched, and while its pointer moves',
+    figures: ['readingPercent', 'readingTouchedPercent'],
     measure: measureReading,
   },
   {
@@ -469,12 +435,6 @@ export const measurements: readonly Measurement[] = [
     what: 'with the scene: 50 requests a second for 30 minutes, and the heap after 15 and 30',
     figures: ['trafficCpuMs', 'trafficMegabytes', 'trafficHalfwayMegabytes'],
     measure: measureTraffic,
-  },
-  {
-    name: 'ingress-traffic',
-    what: 'the same requests through an Ingress',
-    figures: ['ingressTrafficCpuMs'],
-    measure: measureIngressTraffic,
   },
   {
     name: 'close-ups',

@@ -60,22 +60,6 @@ export const measureKoreanStart = (): Promise<Figures> =>
     }
   });
 
-export const measureIdleDownload = (): Promise<Figures> =>
-  withPage(async (browser, url) => {
-    const line = await slowLine(url);
-    try {
-      const page = await browser.newPage({
-        viewport: { width: 1440, height: 900 },
-        locale: 'en-US',
-      });
-      await page.goto(line.url);
-      await page.waitForTimeout(60_000);
-      return { firstMinuteKilobytes: line.totalBytes() / 1000 };
-    } finally {
-      line.close();
-    }
-  });
-
 const named = (figures: Figures, infix: string): Figures =>
   Object.fromEntries(
     Object.entries(figures).map(([name, value]) => [

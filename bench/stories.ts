@@ -1,6 +1,4 @@
 // Measures how quickly a story responds, and the cost of recording effects while no story is open.
-import { ingress } from '#api/add-ons/ingress.ts';
-import { sitesOf } from '#scene/model/sites.ts';
 import type { Page } from '@playwright/test';
 import { LiveRun } from '#session/run/live-run.ts';
 import { openCluster } from '#session/run/open-cluster.ts';
@@ -55,32 +53,6 @@ export function measureTraffic(): Record<string, number> {
   const web = live.scene.applicationAt(live.nowMs).catalog.get('Deployment', 'shop', 'web');
   if (!web?.object.status?.readyReplicas) throw new Error('the shop is not running');
   return { trafficCpuMs, trafficMegabytes, trafficHalfwayMegabytes };
-}
-
-/** The same requests through an Ingress, whose controller opens a second connection for each. */
-export function measureIngressTraffic(): Record<string, number> {
-  const live = new LiveRun(openCluster, readShop());
-  const line =
-    "kubectl apply -f - && kubectl create ingress web -n shop --rule='shop.example/*=web:80'";
-  live.advance(60_000);
-  live.perform({ do: 'run', machine: 'laptop', line, stdin: ingress });
-  live.advance(120_000);
-
-  const [{ entrance } = {}] = sitesOf(live.scene.applicationAt(live.nowMs));
-  if (entrance?.route === undefined) throw new Error('the shop has no Ingress');
-  live.perform({
-    do: 'traffic',
-    name: 'web.shop',
-    target: 'web.shop:80',
-    entrance,
-    ratePerSecond: 50,
-  });
-
-  const ingressTrafficCpuMs = cpuMsOf(() => live.advance(live.nowMs + 30 * 60_000));
-  const { ok = 0 } =
-    live.scene.visits.of('web.shop')?.counts.between({ fromMs: 120_000, toMs: Infinity }) ?? {};
-  if (ok < 89_000) throw new Error(`only ${ok} of 90,000 requests were answered`);
-  return { ingressTrafficCpuMs };
 }
 
 /** Ten minutes into the first visit's run, without a spare world. */

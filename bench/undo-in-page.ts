@@ -1,47 +1,28 @@
 // Measures Undo and one command in the built page with the first-visit shop, both early in the run
 // and after skipping to minute 30.
 import type { Browser, Page } from '@playwright/test';
-import type { Run } from '#actions/run.ts';
 import { encodeLink } from '#session/links/encode-link.ts';
-import { shop } from '#api/add-ons/shop.ts';
-import { newRun } from '#session/run/opening.ts';
 import { readShop, startCpuWatch, withPage } from './browser.ts';
 
 /** The time between a user's last input and their Undo. */
 const thinkingMs = 30_000;
 
-/** Only `ha` has a snapshot with the shop, so this applies it. */
-function shopOn(preset: 'default' | 'ha'): Run {
-  const file = { name: 'shop.yaml', text: shop };
-  const command = {
-    do: 'run',
-    machine: 'laptop',
-    line: 'kubectl apply -f shop.yaml',
-    file,
-  } as const;
-
-  return { ...newRun(preset), inputs: [{ atMs: 40_000, command }, ...readShop().inputs] };
-}
-
-/** The figures for `ha` have `Ha` in their names. */
-export const measureUndoInPage = (preset: 'default' | 'ha'): Promise<Record<string, number>> =>
+export const measureUndoInPage = (): Promise<Record<string, number>> =>
   withPage(async (browser, url) => {
-    const run = shopOn(preset);
-    const early = await timeUndo(browser, url, run, 60_000);
-    const late = await timeUndo(browser, url, run, 1_800_000);
-    const name = preset === 'ha' ? 'undoHa' : 'undo';
+    const early = await timeUndo(browser, url, 60_000);
+    const late = await timeUndo(browser, url, 1_800_000);
     return {
-      [`${name}EarlyMs`]: early.wallMs,
-      [`${name}EarlyCpuMs`]: early.cpuMs,
-      [`${name}AtMinute30Ms`]: late.wallMs,
-      [`${name}AtMinute30CpuMs`]: late.cpuMs,
+      undoEarlyMs: early.wallMs,
+      undoEarlyCpuMs: early.cpuMs,
+      undoAtMinute30Ms: late.wallMs,
+      undoAtMinute30CpuMs: late.cpuMs,
     };
   });
 
-async function timeUndo(browser: Browser, url: string, run: Run, momentMs: number) {
+async function timeUndo(browser: Browser, url: string, momentMs: number) {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
   page.setDefaultTimeout(300_000);
-  await page.goto(`${url}#run=${encodeLink({ run, momentMs })}`);
+  await page.goto(`${url}#run=${encodeLink({ run: readShop(), momentMs })}`);
   await page.locator('[data-run="live"]').waitFor({ state: 'attached' });
 
   const play = page.getByRole('button', { name: 'Play', exact: true });

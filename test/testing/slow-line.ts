@@ -15,8 +15,6 @@ export interface SlowLine {
    * scripts.
    */
   scriptBytes(): number;
-  /** The size of all bodies so far, including a service worker's. */
-  totalBytes(): number;
   close(): void;
 }
 
@@ -24,7 +22,6 @@ export interface SlowLine {
 export async function slowLine(origin: string): Promise<SlowLine> {
   let freeAt = 0;
   let scriptBytes = 0;
-  let totalBytes = 0;
   const pass = async (
     { url: path = '/', headers }: IncomingMessage,
     outgoing: ServerResponse,
@@ -41,7 +38,6 @@ export async function slowLine(origin: string): Promise<SlowLine> {
       freeAt = Math.max(freeAt, performance.now() - 250) + slice.length / bytesPerMs;
       await wait(Math.max(0, freeAt - performance.now()));
       outgoing.write(slice);
-      totalBytes += slice.length;
     }
 
     if (path.endsWith('.js')) scriptBytes += body.length;
@@ -55,7 +51,6 @@ export async function slowLine(origin: string): Promise<SlowLine> {
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
     scriptBytes: () => scriptBytes,
-    totalBytes: () => totalBytes,
     close: () => server.close(),
   };
 }
