@@ -24,32 +24,22 @@ const EmbedApp = lazy(() =>
 );
 const ScriptedApp = lazy(() => import('./embed/ScriptedApp.tsx'));
 const BlocksApp = lazy(() => import('./embed/BlocksApp.tsx'));
-const ShareDialog = lazy(() =>
-  import('../panels/share/ShareDialog.tsx').then((module) => ({ default: module.ShareDialog })),
+const ShareDialog = onDemand(
+  async () => (await import('../panels/share/ShareDialog.tsx')).ShareDialog,
 );
 const dialogs = {
-  break: lazy(() =>
-    import('../panels/story/BreakMenu.tsx').then((module) => ({ default: module.BreakMenu })),
+  break: onDemand(async () => (await import('../panels/story/BreakMenu.tsx')).BreakMenu),
+  class: onDemand(async () => (await import('../panels/class/ClassDialog.tsx')).ClassDialog),
+  clusters: onDemand(
+    async () => (await import('../panels/clusters/ClustersDialog.tsx')).ClustersDialog,
   ),
-  class: lazy(() =>
-    import('../panels/class/ClassDialog.tsx').then((module) => ({ default: module.ClassDialog })),
-  ),
-  clusters: lazy(() =>
-    import('../panels/clusters/ClustersDialog.tsx').then((module) => ({
-      default: module.ClustersDialog,
-    })),
-  ),
-  help: lazy(() => import('./HelpDialog.tsx').then((module) => ({ default: module.HelpDialog }))),
-  'new-cluster': lazy(() =>
-    import('../panels/new-cluster/NewClusterDialog.tsx').then((module) => ({
-      default: module.NewClusterDialog,
-    })),
+  help: onDemand(async () => (await import('./HelpDialog.tsx')).HelpDialog),
+  'new-cluster': onDemand(
+    async () => (await import('../panels/new-cluster/NewClusterDialog.tsx')).NewClusterDialog,
   ),
   share: ShareDialog,
   'share-link': ShareDialog,
-  search: lazy(() =>
-    import('./SearchDialog.tsx').then((module) => ({ default: module.SearchDialog })),
-  ),
+  search: onDemand(async () => (await import('./SearchDialog.tsx')).SearchDialog),
 };
 
 // Created once, so that changing the speed or dialog doesn't re-render the whole page.
