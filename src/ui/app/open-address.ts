@@ -2,8 +2,6 @@
 // plain run.
 import { disasters } from '#scene/tell/story/disasters.ts';
 import { say } from '../i18n/say.ts';
-import { openLessonAt } from '../panels/class/open-lesson.ts';
-import { openForeignLesson } from '../panels/lesson/lesson-player.ts';
 import { showWhatApplyDoes } from '../panels/story/first-story.ts';
 import { applyYaml, runAndTell } from '../store/commands/actions.ts';
 import { startRun } from '../clusters/boot.ts';
@@ -28,7 +26,11 @@ export async function openAddress(page: Page, { run, options }: RunToOpen): Prom
   if (embed !== undefined && lessonFiles !== undefined)
     return openPackedLesson(page, lessonFiles, step);
   if (lesson !== undefined) {
-    const known = Object.keys((await page.lesson.loadLibrary()).lessons);
+    const [{ lessons }, { openLessonAt }] = await Promise.all([
+      page.lesson.loadLibrary(),
+      import('../panels/class/open-lesson.ts'),
+    ]);
+    const known = Object.keys(lessons);
     if (!known.includes(lesson)) throw unknown(lesson, known);
     return openLessonAt(page, lesson, step);
   }
@@ -64,7 +66,11 @@ export async function openAddress(page: Page, { run, options }: RunToOpen): Prom
 }
 
 async function openPackedLesson(page: Page, packed: string, step: number): Promise<void> {
-  const { value, problems } = (await import('#lesson/pack.ts')).unpackLesson(packed);
+  const [{ unpackLesson }, { openForeignLesson }] = await Promise.all([
+    import('#lesson/pack.ts'),
+    import('../panels/lesson/lesson-player.ts'),
+  ]);
+  const { value, problems } = unpackLesson(packed);
   if (value === undefined)
     throw new Error(say(lessonLabels['link.damaged']({ file: '', message: '', ...problems[0] })));
   openForeignLesson(page, value, step - 1);
