@@ -44,14 +44,18 @@ export function chipProgram({ program, name }: Pick<ProcessRecord, 'program' | '
   );
 }
 
+/** Every tile and edge asks on every frame, and a worker has a process for each container. */
+const byChipProgram = memoizeByIdentity((processes: readonly ProcessRecord[]) =>
+  Map.groupBy<string | undefined, ProcessRecord>(processes, chipProgram),
+);
+
 /** The process that a tile shows: the running one, or else the latest. */
 export function chipProcess(
   processes: readonly ProcessRecord[] | undefined,
   program: string,
 ): ProcessRecord | undefined {
   let best: ProcessRecord | undefined;
-  for (const process of processes ?? []) {
-    if (chipProgram(process) !== program) continue;
+  for (const process of (processes && byChipProgram(processes).get(program)) ?? []) {
     if (best === undefined || ranks.indexOf(process.state) >= ranks.indexOf(best.state))
       best = process;
   }
