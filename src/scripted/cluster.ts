@@ -1,13 +1,15 @@
 // The recorder's session. Its clock advances only when the recorder says so.
 import { markAutomatic } from '#actions/automatic-line.ts';
 import type { Command } from '#actions/command.ts';
+import type { Run } from '#actions/run.ts';
 import type { TracedRequest } from '#scene/tell/story/traced-requests.ts';
-import { applyDiff } from '#scene/record/diff.ts';
+import { applyDiff, isEmptyDiff } from '#scene/record/diff.ts';
 import type { PodRecord, SceneRecord } from '#scene/record/records.ts';
 import { isOwn } from '#scene/model/application.ts';
 import type { SessionEvent } from '#session/connection.ts';
 import { LocalSession } from '#session/local-session.ts';
 import type { OpenWorld } from '#session/run/open-world.ts';
+import { openingMs } from '#session/run/opening.ts';
 import { trailingMs } from '#session/playback/playhead.ts';
 import type { Control, Dot, Motion, Watched, Outcome } from '#session/protocol.ts';
 import { relayArgumentsFor } from '#tutorial/localhost-ports.ts';
@@ -41,6 +43,7 @@ export class Cluster {
   /** For how long the current hop has played. */
   hopMs = 0;
   readonly local: LocalSession;
+  private listed: readonly SceneRecord[] | undefined;
   private clockMs = 0;
   private pace = { speed: 1, stopAtMs: undefined as number | undefined };
   private relayArguments = '';
@@ -55,6 +58,8 @@ export class Cluster {
 
   private take(event: SessionEvent): void {
     if (event.kind === 'crashed') this.crash = event.message;
+    if (event.kind === 'restart' || (event.kind === 'frame' && !isEmptyDiff(event.frame.diff)))
+      this.listed = undefined;
     if (event.kind === 'restart')
       for (const record of event.scene.filter(isDrawn)) this.table.set(record.id, record);
     if (event.kind !== 'frame') return;
@@ -89,13 +94,21 @@ export class Cluster {
     this.motion = { ...motion, hop: hop && { ...hop, isSpotlit: false } };
   }
 
+  /** The same array until a record changes, because what is derived from it is cached by identity. */
   records(): readonly SceneRecord[] {
-    return [...this.table.values()];
+    return (this.listed ??= [...this.table.values()]);
   }
 
   control(control: Control): void {
     this.local.connection.control(control);
     this.local.settle();
+  }
+
+  /** Runs `run` up to its opening ahead of time. A `start` of any other run ignores that work. */
+  prepare(run: Run): void {
+    const { session } = this.local;
+    this.control({ control: 'standby', expected: { run, untilMs: openingMs(run.preset) } });
+    while (session.isSpareDue) session.advance();
   }
 
   /** Advances by one frame's time. `line` is for the error, if the simulation crashes. */

@@ -18,7 +18,8 @@ import { planMap } from '#ui/pictures/scripted/plan-map.ts';
 import { exampleIn } from '#ui/panels/share/from-run.ts';
 import { findScenes, type FoundScene } from './markup.ts';
 import { parseScript } from './parse-script.ts';
-import { recordScript } from './record.ts';
+import { Cluster } from './cluster.ts';
+import { recordFootage, recordScript } from './record.ts';
 import { colorNames, type Recording, type Stop } from './script.ts';
 import { describeMistake, ScriptError } from './texts.ts';
 
@@ -36,6 +37,16 @@ function mistakeIn(steps: string, language: 'en' | 'ko' = 'en', attributes = '')
     return describeMistake(error.mistake, ({ text, params }) => formatText(text, params, language));
   }
 }
+
+test.each([1, 2])('a cluster that was prepared with seed %i records the same frames', (seed) => {
+  const script = parseScript(sceneIn(scene('- power-off: m1-k8s', 'preset="shop"')), 'en');
+  const cluster = new Cluster(openCluster);
+  cluster.prepare({ ...script.run, seed });
+
+  expect(recordFootage(script, openCluster, undefined, cluster)).toEqual(
+    recordFootage(script, openCluster),
+  );
+});
 
 test('the menu lists every example', () => {
   const listed = Object.keys(figureExamples).map((name) => `${name}.html`);

@@ -71,7 +71,6 @@ class MissingAddOns extends Error {
 class Recorder {
   readonly frames: RecordedFrame[] = [];
   readonly warnings: Mistake[] = [];
-  private readonly cluster: Cluster;
   /** Set if the steps have `at`. */
   private readonly schedule: Schedule | undefined;
   private visitors = new StepVisitors(0);
@@ -101,12 +100,11 @@ class Recorder {
 
   constructor(
     private readonly script: Script,
-    open: OpenWorld,
+    private readonly cluster: Cluster,
     private readonly onFirstFrame: (footage: Footage) => void,
   ) {
     const { run, steps } = script;
     const firstMs = steps[0]?.atMs;
-    this.cluster = new Cluster(open);
     if (firstMs !== undefined)
       this.schedule = new Schedule(steps, this.cluster, (step) => {
         const command = this.commandFor(step);
@@ -717,16 +715,17 @@ class Recorder {
 
 /**
  * Runs the whole script, which takes a few seconds. `onFirstFrame` gets the poster before that.
- * If the script needs an add-on, it runs again with that installed first.
+ * If the script needs an add-on, it runs again with that installed first. `cluster` must be unused.
  * @throws a `ScriptError` if an action is refused, a name or a goal is never found, or a limit is hit.
  */
 export function recordFootage(
   script: Script,
   open: OpenWorld,
   onFirstFrame: (footage: Footage) => void = () => undefined,
+  cluster = new Cluster(open),
 ): Footage {
   try {
-    return new Recorder(script, open, onFirstFrame).record();
+    return new Recorder(script, cluster, onFirstFrame).record();
   } catch (error) {
     if (!(error instanceof MissingAddOns)) throw error;
 

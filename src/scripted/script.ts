@@ -209,6 +209,12 @@ export interface Recording extends Footage {
 }
 
 /** The page's message to a worker that does nothing else. */
+export interface PrepareRequest {
+  readonly kind: 'prepare-recording';
+  /** The `run` that the script is expected to have. */
+  readonly run: Run;
+}
+
 export interface RecordRequest {
   readonly kind: 'record';
   readonly script: Script;

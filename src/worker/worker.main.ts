@@ -1,7 +1,8 @@
 // The Web Worker's entry point. It handles incoming and outgoing messages, and real time. The
 // simulation doesn't depend on running in a worker.
 import { addCatalog } from '#text/catalogs.ts';
-import type { RecordReply, RecordRequest } from '#scripted/script.ts';
+import type { Cluster } from '#scripted/cluster.ts';
+import type { PrepareRequest, RecordReply, RecordRequest } from '#scripted/script.ts';
 import { openCluster, bootSnapshots } from '#session/run/open-cluster.ts';
 import type { Control, FromSession, ToSession } from '#session/protocol.ts';
 import { isCodeMissing, loadDeferredCode } from './deferred-code.ts';
@@ -9,9 +10,11 @@ import recorder from './recorder.deferred.ts';
 import { ResumableSession } from './resumable-session.ts';
 import { StartFiles } from './snapshot-files.ts';
 
+type ToRecorder = PrepareRequest | RecordRequest;
+
 const scope = self as unknown as {
   postMessage(message: FromSession | RecordReply): void;
-  onmessage: ((event: { readonly data: ToSession | RecordRequest }) => void) | null;
+  onmessage: ((event: { readonly data: ToSession | ToRecorder }) => void) | null;
 };
 
 const paintMs = 16;
@@ -147,18 +150,28 @@ async function receive(message: ToSession): Promise<void> {
   schedule();
 }
 
+let prepared: Cluster | undefined;
+
 /** A worker that records a figure does nothing else, so it needn't yield. */
-async function record({ script, catalog }: RecordRequest): Promise<void> {
-  addCatalog(script.language, catalog);
-  await Promise.all([loadDeferredCode(), startFiles.load(script.run)]);
-  recorder().record(script, (reply) => scope.postMessage(reply));
+async function record(request: ToRecorder): Promise<void> {
+  const { run } = request.kind === 'record' ? request.script : request;
+  await Promise.all([loadDeferredCode(), startFiles.load(run)]);
+  if (request.kind === 'prepare-recording') {
+    prepared = recorder().prepare(run);
+    return;
+  }
+
+  addCatalog(request.script.language, request.catalog);
+  recorder().record(request.script, (reply) => scope.postMessage(reply), prepared);
 }
 
 /** Messages stay in order, even behind one that is waiting for a download. */
 let received = Promise.resolve();
 scope.onmessage = ({ data }) => {
   received = received
-    .then(() => (data.kind === 'record' ? record(data) : receive(data)))
+    .then(() =>
+      data.kind === 'record' || data.kind === 'prepare-recording' ? record(data) : receive(data),
+    )
     .catch(reportCrash);
 };
 

@@ -27,7 +27,7 @@ import { useIsSideways } from '../design/wide.ts';
 import { uiLabels } from '../labels/ui.ts';
 import { pageLabels } from '../labels/page.ts';
 import { panelsLabels } from '../labels/panels.ts';
-import { NextRecorder } from '../store/connection/next-recorder.ts';
+import { NextRecorder } from '../store/commands/next-recorder.ts';
 import css from './page.module.css';
 
 export function TopBar({ compact = false }: { readonly compact?: boolean }) {

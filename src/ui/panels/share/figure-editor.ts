@@ -12,7 +12,7 @@ import { parseScript } from '#scripted/parse-script.ts';
 import type { Footage, Recording, Script, Stop } from '#scripted/script.ts';
 import { applyCaptions, footageKey, nameOfStop } from '#scripted/stops.ts';
 import { fail, mistakes, ScriptError, type Mistake } from '#scripted/texts.ts';
-import { NextRecorder } from '../../store/connection/next-recorder.ts';
+import { NextRecorder } from '../../store/commands/next-recorder.ts';
 import { recordInWorker } from '../../pictures/scripted/record-in-worker.ts';
 import { stored } from '../../storage/registry.ts';
 import type { RunOptions } from '../../storage/share.ts';
