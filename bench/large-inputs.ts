@@ -62,26 +62,16 @@ export const measurePendingPods = (): Promise<Figures> =>
 /** After the first Apply, in percent of one core. It includes the software that stands in for a GPU. */
 export const measureReading = (): Promise<Figures> =>
   withPage(async (browser, url) => {
+    const readingMs = 15_000;
     const page = await open(browser, url, 1);
     await page.locator('[data-choice="apply"]').click();
     await page.locator('[data-conclusion]').waitFor({ timeout: 120_000 });
     await page.waitForTimeout(settleMs);
 
-    // Both are over before the first idle minute is, when a spare world starts to catch up.
-    const seconds = 12;
-    const percentWhile = async (eachSecond?: (second: number) => Promise<void>) => {
-      const began = performance.now();
-      const cpuMs = await startCpuWatch(browser, ['renderer', 'GPU']);
-      for (let second = 0; second < seconds; second++)
-        await Promise.all([eachSecond?.(second), page.waitForTimeout(1000)]);
+    const cpuMs = await startCpuWatch(browser, ['renderer', 'GPU']);
+    await page.waitForTimeout(readingMs);
 
-      const percent = (100 * (await cpuMs())) / (performance.now() - began);
-      await page.locator('[data-dot]').first().waitFor({ state: 'attached' });
-      return percent;
-    };
-
-    return {
-      readingPercent: await percentWhile(),
-      readingTouchedPercent: await percentWhile((second) => page.mouse.move(second, 0)),
-    };
+    const readingPercent = (100 * (await cpuMs())) / readingMs;
+    await page.locator('[data-dot]').first().waitFor({ state: 'attached' });
+    return { readingPercent };
   });

@@ -408,8 +408,8 @@ export const measurements: readonly Measurement[] = [
   },
   {
     name: 'reading',
-    what: 'the CPU of a page that is only being read, with software rendering: untouched, and while its pointer moves',
-    figures: ['readingPercent', 'readingTouchedPercent'],
+    what: 'the CPU of a page that is only being read, with software rendering',
+    figures: ['readingPercent'],
     measure: measureReading,
   },
   {
