@@ -245,7 +245,7 @@ test('a broken link and unrenderable Markdown each show an error @long', async (
 
   await page.goto('about:blank');
   await openMarkdown(page, `${'>'.repeat(20_000)} deep`);
-  await expect(page.getByRole('alert')).toContainText('nested too deeply');
+  await expect(page.getByRole('alert')).toContainText('100 levels of nesting');
 });
 
 for (const [selector, problem] of [
