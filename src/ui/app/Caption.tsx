@@ -230,6 +230,19 @@ function PlayingSentence({ isTitle }: { readonly isTitle: boolean }) {
   );
 }
 
+/** A fault's story stays open until its repair, so the title doesn't wait for its end. */
+function useIsAtRest(isTitle: boolean): boolean {
+  const isSkipping = useRun((run) => run.isSkipping);
+  const isTold = useStory(
+    ({ motion }) =>
+      motion === undefined ||
+      motion.isOver ||
+      (isTitle && motion.line === '' && motion.chapters.length > 0),
+  );
+
+  return isTold && !isSkipping;
+}
+
 function useTitleText(isTitle: boolean, describe: typeof describeOutage): string | undefined {
   const say = useSay();
   return useScene((scene) => {
@@ -252,7 +265,7 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
   );
   const { can } = usePage();
   const isReplay = useIsReplay();
-  const isSkipping = useRun((run) => run.isSkipping);
+  const isAtRest = useIsAtRest(isTitle);
   const isToldByCard = useIsToldByCard();
   const keepsChapter = useKeepsChapter(isTitle);
   const counted = useLostWorkerSentence();
@@ -260,8 +273,6 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
   const lostWorker = counted ? say(counted) : unnoticed;
   const outage = useTitleText(isTitle, describeOutage);
 
-  // A fault's story stays open until its repair.
-  const isFaultTold = motion?.line === '' && latest !== undefined;
   const sentence = recovery?.sentence ?? result ?? latest?.sentence;
   const subject = subjectOfCaption({
     isPlayingChapter: isReplay && (motion?.hop ?? latest) !== undefined,
@@ -275,7 +286,7 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
     hasOutage: outage !== undefined,
     isTitle,
     hasResult: sentence !== undefined && !isFromEarlierStep,
-    isAtRest: !isSkipping && (motion === undefined || motion.isOver || (isTitle && isFaultTold)),
+    isAtRest,
     hasRoomForHint: hasHint,
   });
 
