@@ -18,7 +18,7 @@ const padding = 18;
 const gap = 6;
 const chipPadding = 14;
 /** From this height, a count that has no room beside the address goes below it. */
-const stackingHeight = roomyHeights[0];
+const stackingHeights = { answered: roomyHeights[1], failed: roomyHeights[0] };
 /** A count of failures is bold, on a pill. */
 const pillPadding = 8;
 const timerWidths = { words: 104, time: 42 };
@@ -47,12 +47,7 @@ export function RoomyFace({ pod, name, w, h }: FaceProps) {
         {Sign && <Sign size={13} strokeWidth={3} aria-hidden="true" />}
       </span>
       {h > (roomyHeights.at(-1) ?? 0) && <Containers pod={pod} room={room} />}
-      <LastLine
-        pod={pod}
-        room={room}
-        word={isBeside ? undefined : word}
-        mayStack={h >= stackingHeight}
-      />
+      <LastLine pod={pod} room={room} word={isBeside ? undefined : word} h={h} />
     </>
   );
 }
@@ -93,11 +88,11 @@ interface LineProps {
   readonly room: number;
   /** A word that has no room beside the name. */
   readonly word: string | undefined;
-  readonly mayStack: boolean;
+  readonly h: number;
 }
 
 /** A status takes the place of the address, and a countdown that of the requests. */
-function LastLine({ pod, room, word, mayStack }: LineProps) {
+function LastLine({ pod, room, word, h }: LineProps) {
   const say = useSay();
   const requests = useScene((scene) => scene.requests.get(requestsIdOf(pod.id)));
   const subject = `${pod.namespace}/${pod.name}`;
@@ -110,6 +105,7 @@ function LastLine({ pod, room, word, mayStack }: LineProps) {
   const rest = room - measure(status ?? pod.ip, status !== undefined) - gap;
 
   const outcome = requests?.isFailing ? 'failed' : 'answered';
+  const mayStack = h >= stackingHeights[outcome];
   const count = requests && say(podRequests[outcome]({ count: requests[outcome] }));
   const widthOf = (text: string) =>
     outcome === 'failed' ? measure(text, true) + pillPadding : measure(text);
