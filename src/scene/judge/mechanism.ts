@@ -26,13 +26,13 @@ function findSilenced(
 ): readonly string[] {
   // A worker that was silent already still loses its pods with its power.
   const isNews = (worker: string) =>
-    !factsOf(before).isLost(worker) ||
+    !factsOf(before).hasOutage(worker) ||
     faults.some(({ kind, machine }) => kind === 'power' && machine === worker);
   const hasOwnPods = (node: string) =>
     after.records('pod').some((pod) => pod.node === node && isOwn(pod));
   const silenced = after
     .records('machine')
-    .filter(({ name }) => factsOf(after).isLost(name) && isNews(name))
+    .filter(({ name }) => factsOf(after).hasOutage(name) && isNews(name))
     .filter(({ role, name }) => role === 'worker' || hasOwnPods(name))
     .map(({ name }) => name);
   const hosts = after

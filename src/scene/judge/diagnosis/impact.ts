@@ -223,7 +223,7 @@ function forecastSuccessor(
 ): readonly Sentence[] {
   // These depend on the pod's own kubelet, which must run it or confirm that it has stopped.
   const needsKubelet = isStatic || owner?.kind === 'StatefulSet' || owner?.kind === 'DaemonSet';
-  if (needsKubelet && factsOfRecords(records).isLost(node)) return [];
+  if (needsKubelet && factsOfRecords(records).hasOutage(node)) return [];
 
   if (isStatic) return [forecastTexts['static-pod']()];
   if (isTerminalPhase(phase)) return [];

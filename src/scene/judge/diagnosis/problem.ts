@@ -283,7 +283,7 @@ export function reportedFirst(
 ): readonly Entry<Pod>[] {
   if (app.infrastructure.outages.length === 0) return pods;
 
-  const isLost = ({ object }: Entry<Pod>) => factsOf(app).isLost(object.spec?.nodeName ?? '');
+  const isLost = ({ object }: Entry<Pod>) => factsOf(app).hasOutage(object.spec?.nodeName ?? '');
 
   return pods.toSorted((a, b) => Number(isLost(a)) - Number(isLost(b)));
 }

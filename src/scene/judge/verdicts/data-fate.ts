@@ -52,7 +52,7 @@ const restartsOf = ({ object }: Entry<Pod>, container: string): number =>
 function fateOfVolume({ volume }: StoredData, node: string, later: Application): Fate | undefined {
   if (volume === undefined) return { fate: 'intact' };
   if (later.catalog.find(volume.ref)?.uid !== volume.uid) return undefined;
-  if (!factsOf(later).isLost(node) || nodeOfVolume(volume.object) !== node)
+  if (!factsOf(later).hasOutage(node) || nodeOfVolume(volume.object) !== node)
     return { fate: 'intact' };
 
   const { storageClassName = '', local } = volume.object.spec;
@@ -71,7 +71,7 @@ function fateOnNode(
   const { pods } = later.workload(earlier.ref) ?? {};
   if (pods === undefined) return undefined;
 
-  const isNodeLost = factsOf(later).isLost(nodeOf(pod));
+  const isNodeLost = factsOf(later).hasOutage(nodeOf(pod));
   const same = pods.find((each) => each.uid === pod.uid && isAlive(each));
   const running = pods.filter((each) => isPodRunning(recordOf(later, each)));
   const isNew = ({ uid }: Entry) => !earlier.pods.some((old) => old.uid === uid);

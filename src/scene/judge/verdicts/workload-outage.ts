@@ -37,7 +37,7 @@ export function findPin(app: Application, workload: Workload, lost: readonly Ent
 export function findOutage(app: Application, workload: Workload): WorkloadOutage {
   const facts = factsOf(app);
   const pods = workload.pods.filter((pod) => !hasEnded(pod));
-  const lost = pods.filter((pod) => facts.isLost(nodeOf(pod)));
+  const lost = pods.filter((pod) => facts.hasOutage(nodeOf(pod)));
   const elsewhere = pods.filter((pod) => isAlive(pod) && nodeOf(pod) !== '' && !lost.includes(pod));
   if (workload.kind === 'Pod' && !pods.some(isAlive)) return { kind: 'gone' };
 

@@ -175,7 +175,7 @@ export class Facts {
   }
 
   /** Whether an outage keeps the node from reporting. */
-  isLost(node: string): boolean {
+  hasOutage(node: string): boolean {
     return this.node(node).outages.length > 0;
   }
 

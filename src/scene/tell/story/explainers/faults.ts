@@ -168,7 +168,7 @@ function* heartbeatSteps(now: Snapshot, lost: readonly string[]): Iterable<Draft
     .filter(({ name, role }) => role === 'worker' && lost.includes(name));
   const ready = workers
     .map(({ name }) => name)
-    .filter((name) => factsOf(now).isLost(name))
+    .filter((name) => factsOf(now).hasOutage(name))
     .filter((name) => isReady(now.get<Node>('Node', '', name)));
   const [node] = ready;
   if (node === undefined) return;
