@@ -1,7 +1,7 @@
 // Starts a browser and a server for the built page, for benchmarks.
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { chromium, type Browser } from '@playwright/test';
+import { chromium, type Browser, type Page } from '@playwright/test';
 import type { Run } from '#actions/run.ts';
 import type { Opening } from '#session/run/opening.ts';
 
@@ -63,6 +63,12 @@ export async function startCpuWatch(
     for (const [id, now] of await readSeconds()) seconds += now - (before.get(id) ?? 0);
     return seconds * 1000;
   };
+}
+
+/** Rests the pointer on a button for about as long as a user does before the click. */
+export async function pointAt(page: Page, selector: string): Promise<void> {
+  await page.hover(selector);
+  await page.waitForTimeout(300);
 }
 
 /** Uses its own port, so that we don't measure another page server by mistake. */

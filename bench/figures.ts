@@ -1,7 +1,7 @@
 // The files of a scripted figure, the time to export them, and what a post with ten posters loads.
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { withPage } from './browser.ts';
+import { pointAt, withPage } from './browser.ts';
 
 const gzippedKilobytes = (bytes: Buffer): number => gzipSync(bytes).length / 1000;
 
@@ -24,10 +24,7 @@ export const measureShare = (): Promise<Record<string, number>> =>
       return performance.now() - startMs;
     };
 
-    // A pointer rests on a button for about this long before the click.
-    await page.hover('[data-share]');
-    await page.waitForTimeout(300);
-
+    await pointAt(page, '[data-share]');
     return {
       shareDraftMs: await time('[data-share]', ready),
       shareCutMs: await time('[data-stop] input:checked', `${ready} [data-cut="true"]`),

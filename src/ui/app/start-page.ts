@@ -6,6 +6,7 @@ import { importCluster } from '../panels/clusters/cluster-file.ts';
 import { linkedRun, openingRun } from '../clusters/opening.ts';
 import { OfflineCopy } from '../store/offline.ts';
 import { pauseWhenUnattended, restDotsWhenUntouched } from '../store/commands/unattended.ts';
+import { NextRecorder } from '../store/commands/next-recorder.ts';
 import { startRun } from '../clusters/boot.ts';
 import { hasCoreToSpare, showFirstScene, showOpening } from '../clusters/first-scene.ts';
 import { startAutosave } from '../clusters/autosave.ts';
@@ -53,6 +54,7 @@ export function startPage(page: Page, texts: Promise<void>): Promise<void> {
   followSlowMotion(page);
   gradeWhenDue(page);
   page.part(FocusKeeper);
+  page.part(NextRecorder).prepareAfterInputs();
   page.apiProxy.join();
   openDroppedFiles(page);
   page.errors.catch(showHandedInReport(page));
