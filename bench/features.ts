@@ -9,7 +9,7 @@ import type { Browser } from '@playwright/test';
 import type { startCluster as StartCluster } from '#server/library/index.ts';
 import { encodeLink } from '#session/links/encode-link.ts';
 import { newRun } from '#session/run/opening.ts';
-import { withPage } from './browser.ts';
+import { pointAt, withPage } from './browser.ts';
 import { builtPackage } from './cluster-start.ts';
 import { clickToFrameMs } from './map.ts';
 import { type } from './undo-in-page.ts';
@@ -43,8 +43,10 @@ async function inPage(browser: Browser, url: string, text: string): Promise<Figu
       await page.goto(url + address);
       await page.locator(shown).first().waitFor();
     });
-  const show = (name: string, drawn: string) =>
-    clickToFrameMs(page, `[data-picture="${name}"]`, `[data-view="${name}"] ${drawn}`);
+  const show = async (name: string, drawn: string) => {
+    await pointAt(page, `[data-picture="${name}"]`);
+    return clickToFrameMs(page, `[data-picture="${name}"]`, `[data-view="${name}"] ${drawn}`);
+  };
   page.setDefaultTimeout(120_000);
 
   const figures = {
