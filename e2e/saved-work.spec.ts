@@ -193,6 +193,27 @@ test('damaged progress, a large Secret, full storage, a crashed worker and a dea
   await expectWork(next, 'after');
 });
 
+test('a million replicas stop the cluster at a named limit, also after a reload, and Undo keeps the earlier work', async ({
+  terrarium,
+}) => {
+  const card = terrarium.page.locator('[data-stopped]');
+  const command = 'kubectl create deployment typo --image=nginx --replicas=1000000';
+  await terrarium.open('?preset=default');
+  await make(terrarium, 'mine');
+  await terrarium.type(command);
+  await expect(card).toContainText('at most 10,000 objects');
+
+  await terrarium.reload();
+  await expect(card).toHaveAttribute('data-stopped', 'unfinished');
+  await expect(card).toContainText(command);
+
+  await terrarium.press('clusters:stopped.back');
+  await expectWork(terrarium, 'mine');
+  await terrarium.type('kubectl get deployment/typo namespace/mine');
+  await expect(terrarium.terminal).toContainText('"typo" not found');
+  await expect(terrarium.terminal).toContainText(/mine +Active/);
+});
+
 test('typed text outlives an example and a reload; a different replay, or one of more than a week, offers the files and a copy at once @long', async ({
   terrarium,
 }) => {
