@@ -209,7 +209,10 @@ const seeds = Array.from(
   (_, at) => firstSeed + at,
 );
 
-it.each(seeds)(
+/** A command offers a repair that is then made, and a fault's story ends long after the last change. */
+const lateEndingSeed = 208_230_000;
+
+it.each([...new Set([...seeds, lateEndingSeed])])(
   'random inputs, Undos and reloads lose nothing, and equal a replay (seed %i)',
   (seed) => {
     const random = createRandom(seed, 'undo');

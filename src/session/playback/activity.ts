@@ -252,12 +252,15 @@ export class Activity {
     else this.followed.set(root, story);
   }
 
-  private isUnresolved({ root, remedy }: Entry | Story): boolean {
-    return remedy !== undefined || this.unconfirmed.has(root);
+  /** Whether a later input can change the entry, if only by making its button needless. */
+  private isUnresolved({ root, remedy, end }: Entry | Story): boolean {
+    const offersRepair = end?.next !== undefined && end.next.isExperiment !== true;
+    return remedy !== undefined || offersRepair || this.unconfirmed.has(root);
   }
 
   private update(entry: Entry, story: Story): void {
     const isPlayed = this.live.scene.stories.isChange(entry.root) || wasBlocked(story);
+    this.live.lastEndingMs = Math.max(this.live.lastEndingMs, story.end?.atMs ?? 0);
     this.store({
       ...entry,
       chapters: isPlayed ? chaptersOf(story.bursts) : [],

@@ -3,8 +3,9 @@
 // can stop where it begins (decision 14): 30 seconds after the last input, output or change.
 //
 // Invariants: the tail has no input, and never begins before a moment that the user chose to see
-// (`chosenMs`). There is no tail while anything is in progress, because turning the clock back
-// would lose that progress. The digest lets the replay check that it has reached the same state.
+// (`chosenMs`), or before an entry's ending. There is no tail while anything is in progress, because
+// turning the clock back would lose that progress. The digest lets the replay check that it has
+// reached the same state.
 import type { SceneRecord } from '#scene/record/records.ts';
 import { Infrastructure } from '#scene/model/infrastructure.ts';
 import type { IdleTail } from '../answers.ts';
@@ -50,8 +51,10 @@ export function findIdleTail(live: LiveRun): IdleTail | undefined {
     terminals.printed.lastMs,
     scene.lastChange.atMs,
   );
+  // A story may wait out a timer long after the last change, and is over only after that moment.
+  const seenMs = Math.max(live.chosenMs, live.lastEndingMs + 1);
   // The scene merges its older changes into whole seconds.
-  const fromMs = Math.ceil(Math.max(activeMs + settlingMs, live.chosenMs) / 1000) * 1000;
+  const fromMs = Math.ceil(Math.max(activeMs + settlingMs, seenMs) / 1000) * 1000;
   if (nowMs - fromMs < shortestTailMs || terminals.isBusy) return undefined;
   if (scene.faults.active.some(({ remedy }) => remedy !== undefined)) return undefined;
 
