@@ -8,7 +8,8 @@
 //
 // Invariants: a change first used after a failure began is never its cause, so an attempted fix
 // isn't blamed. Only a failed call passes its blame on to whoever owns that call now.
-// Failures count as one until the pod has been Ready for `recoveryMs` without any. Its start isn't one.
+// Failures count as one until the pod has been Ready for `recoveryMs` without any, or until
+// a repaired server breaks again. Its start isn't one.
 import { isReady } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { longestRequestMs } from '../../record/request-counts.ts';
@@ -180,8 +181,13 @@ export class PodChanges {
 
   /** `owner` is the input that the failure of the call belongs to. */
   noteFailedCall(pod: Pod, server: string, owner: TimedInput, atMs: number): void {
-    const { uses, startedMs } = this.stateOf(pod);
+    const state = this.stateOf(pod);
+    const { uses, startedMs, failure } = state;
     const key = `call ${server}`;
+    // A server that was fixed, and then broken by a later input, fails for a new reason.
+    if (failure?.cause?.key === key && owner.input > (failure.repair?.input ?? Infinity))
+      state.failure = undefined;
+
     // Date it back to the call's start, because a probe that waits for the call fails sooner.
     // The extra milliseconds put it strictly after the container's start, and before that probe.
     const sinceMs = uses.get(key)?.sinceMs ?? Math.max(startedMs + 1, atMs - longestRequestMs - 1);

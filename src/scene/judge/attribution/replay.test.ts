@@ -67,13 +67,19 @@ it.each<[string, Partial<Options>, readonly string[], readonly string[]]>([
   expect(verdicts.filter(({ result }) => result === 'wrong')).toEqual([]);
 });
 
-it.each(seedsFrom('REPLAYS', 4))('sequence %i has no wrong owner', (seed) => {
-  const sequence = drawSequence(seed);
-  const wrong = judgeSequence(sequence).filter(({ result }) => result === 'wrong');
-  const inputs = sequence.inputs.map(({ atMs, name }) => `${atMs / 1000}s ${name}`);
+/** It breaks a server again four seconds after its fix. */
+const relapseSeed = 208_230_006;
 
-  expect(
-    wrong.map(({ explanation }) => explanation),
-    [sequence.summary, ...inputs].join('\n'),
-  ).toEqual([]);
-});
+it.each([...new Set([...seedsFrom('REPLAYS', 4), relapseSeed])])(
+  'sequence %i has no wrong owner',
+  (seed) => {
+    const sequence = drawSequence(seed);
+    const wrong = judgeSequence(sequence).filter(({ result }) => result === 'wrong');
+    const inputs = sequence.inputs.map(({ atMs, name }) => `${atMs / 1000}s ${name}`);
+
+    expect(
+      wrong.map(({ explanation }) => explanation),
+      [sequence.summary, ...inputs].join('\n'),
+    ).toEqual([]);
+  },
+);

@@ -28,6 +28,8 @@ interface Outage {
   last: OwnedFailure;
   /** The first input since the last failure that fixed whatever had stopped that request. */
   repair?: EventId | undefined;
+  /** An earlier `repair`, after which only later inputs have lost requests. */
+  earlierRepair?: EventId | undefined;
   /** The requests up to its last failure, and those that were answered since. */
   readonly counts: { failed: number; sent: number; answeredSince: number };
   /** When each owner's latest failure was reported. */
@@ -131,7 +133,7 @@ export class TrafficWatch {
     if (outage === undefined) return;
 
     outage.counts.answeredSince += data.ok;
-    outage.repair ??= this.owners.repairOf(outage.last, outage.firstSentMs);
+    outage.repair ??= this.findRepair(outage);
     if (!hasRecovered(outage, atMs)) return;
     this.outages.delete(name);
 
@@ -145,6 +147,12 @@ export class TrafficWatch {
       const details = { outageMs, quietMs, relapses, isProven: root !== 0 };
       yield [root, { ...change, state: 'recovered', ...details, isRepair: repairs.includes(root) }];
     }
+  }
+
+  /** An input that loses a few requests just after a fix doesn't get that fix's credit. */
+  private findRepair({ last, firstSentMs, earlierRepair }: Outage): EventId | undefined {
+    const repair = this.owners.repairOf(last, firstSentMs);
+    return repair === last.owner ? (earlierRepair ?? repair) : repair;
   }
 
   /** The inputs that ended the owners' faults, or else fixed what stopped the last request. */
@@ -168,7 +176,7 @@ export class TrafficWatch {
     if (last === undefined) return;
 
     const fresh = { failed: 0, sent: 0, answeredSince: 0 };
-    const known = this.outages.get(name) ?? {
+    const known: Omit<Outage, 'last' | 'lastFailureMs'> = this.outages.get(name) ?? {
       atMs,
       firstSentMs: Math.min(...failures.map(({ sentMs }) => sentMs)),
       lastSentMs: 0,
@@ -183,6 +191,8 @@ export class TrafficWatch {
 
     const lastSentMs = Math.max(known.lastSentMs, ...failures.map(({ sentMs }) => sentMs));
     const outage: Outage = { ...known, lastFailureMs: atMs, lastSentMs, last, repair: undefined };
+    const fix = known.repair ?? known.earlierRepair;
+    outage.earlierRepair = failures.every(({ owner }) => owner > (fix ?? 0)) ? fix : undefined;
     this.outages.set(name, outage);
     this.failures.delete(name);
 
