@@ -2,8 +2,11 @@
 // The expectations come from how Kubernetes works, and are not recorded from a run.
 import type { Stage } from '../../../judge/effects/blocker.ts';
 
-/** A change is `delayed` until the cluster heals itself, or `waits` until the repair. */
-type Outcome = 'succeeds' | `${'delayed' | 'waits' | 'fails'} at ${Stage}`;
+/**
+ * A change is `delayed` until the cluster heals itself, or `waits` until the repair. One that
+ * `falls short` has done all of its own work, but its workload lacks a pod until the repair.
+ */
+type Outcome = 'succeeds' | `${'delayed' | 'waits' | 'falls short' | 'fails'} at ${Stage}`;
 
 /** What follows the fault. The deleted pod is on w2, and each of the others adds a pod to every worker. */
 export const followUps = {
@@ -49,7 +52,7 @@ const silentWorker = {
   lateRecovery: /runs the preStop hook.*API server removes/s,
   after5s: writes('waits at kubelet'),
   // Its old pod still counts as one of the six replicas.
-  after90s: { scale: 'waits at kubelet', delete: 'waits at kubelet' },
+  after90s: { scale: 'falls short at kubelet', delete: 'waits at kubelet' },
 } as const;
 
 /** Its Lease has to expire, which takes 15 seconds. */

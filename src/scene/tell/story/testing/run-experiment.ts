@@ -22,6 +22,8 @@ function openShop({ hasOneMaster }: Experiment['fault']): Workbench {
   return bench;
 }
 
+const needsRepair = ({ expected }: Experiment): boolean => /^(waits|falls short)/.test(expected);
+
 const textOf = (story: Story | undefined): string =>
   (story?.steps ?? []).map(({ sentence }) => say('en', sentence)).join('\n');
 
@@ -59,7 +61,7 @@ function* checkFollowUp(story: Story, bench: Workbench, experiment: Experiment):
   if (hasFailed !== (exitCode !== 0)) yield `kubectl exits with ${exitCode}`;
 
   const offersRepair = /^(power|heal|thaw)$/.test(end.next?.command.do ?? '');
-  if (!offersRepair && (verb === 'fails' || verb === 'waits')) yield 'offers no repair';
+  if (!offersRepair && (verb === 'fails' || needsRepair(experiment))) yield 'offers no repair';
 
   const told = /\d+\/\d+ Ready/.exec(say('en', end.sentence))?.[0];
   if (told && told !== readinessByKubectl(bench, experiment)) yield `kubectl doesn't say ${told}`;
@@ -90,13 +92,13 @@ function* checkEarlyRepair(
 
   // No standby has taken over this soon, so a thawed leader does the work itself.
   const isThaw = experiment.fault.actions.some((action) => action.startsWith('freeze'));
-  if ((isThaw || experiment.expected.startsWith('waits')) && !/Ready/.test(repair))
+  if ((isThaw || needsRepair(experiment)) && !/Ready/.test(repair))
     yield "the repair doesn't tell the work that waited";
 }
 
 /** Returns the stories, and one line for each thing that is wrong with them. */
 export function runExperiment(experiment: Experiment) {
-  const { fault, followUp, seconds, expected, repairSeconds } = experiment;
+  const { fault, followUp, seconds, repairSeconds } = experiment;
   const bench = openShop(fault);
   const { live } = bench;
   const { scene } = live;
@@ -144,7 +146,7 @@ export function runExperiment(experiment: Experiment) {
 
   if (later !== undefined && repairSeconds !== undefined)
     wrong.push(...checkEarlyRepair(later, textOf(repair), wasHanging, bench, experiment));
-  else if (expected.startsWith('waits')) {
+  else if (needsRepair(experiment)) {
     const result = badgeOf(live, root);
     const label = result && say('en', result.label);
     const status = followUp === 'worker' ? 'w3 NotReady' : readinessByKubectl(bench, experiment);
