@@ -27,6 +27,15 @@ it('runs every file that has tests only for the long run', () => {
   expect(others.filter((file) => gate.test(readFileSync(file, 'utf8')))).toEqual([]);
 });
 
+it('names only test files that exist', () => {
+  const filters = Object.values(plan(1, 1))
+    .flat()
+    .flatMap((each) => /npx vitest run (?!--)(.*)/.exec(each)?.[1]?.split(' ') ?? []);
+
+  const files = findTests();
+  expect(filters.filter((each) => !files.some((file) => file.includes(each)))).toEqual([]);
+});
+
 it('takes new seeds every day', () => {
   expect(String(plan(2, fullScale)['seeds'])).toContain('--seeds 20000..29999');
   expect(String(plan(3, 1)['seeds'])).toContain('--seeds 30000..30249');

@@ -45,7 +45,6 @@ export function planLongRun({ day, scale, lessons, tasks }: LongRun): Record<str
     stories: [
       `FIRST_SEED=${firstSeed} STORY_SEEDS=${25 * scale} npx vitest run story/truth story/evidence reducers/waits`,
       'EXPERIMENTS=180 npx vitest run story/experiments',
-      'SUBJECTS=300 npx vitest run story/subject',
       `FIRST_SEED=${firstSeed} REPLAYS=${10 * scale} npx vitest run attribution/replay`,
       'BYSTANDERS=250 npx vitest run bystanders',
       'LONG_TESTS=1 npx vitest run scripted/drafts motion/chapters',
