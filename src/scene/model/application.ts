@@ -138,6 +138,12 @@ export const isRouter = ({ spec }: Pick<Workload, 'spec'>): boolean =>
 
 const hostKey = /(host|hostname|addr|address)$/i;
 
+/** A `$(PASSWORD)` from a Secret would break up the URL around it. `_` is no host's name. */
+const withoutReferences = ({ key, value }: Setting): Setting => ({
+  key,
+  value: value.replaceAll(/\$\([\w.-]+\)/g, '_'),
+});
+
 /**
  * Whether another workload owns this pod, ReplicaSet or Job, in which case it's shown as part of
  * its owner.
@@ -341,7 +347,7 @@ export class Application {
     if (declared.every((calls) => calls === undefined))
       return [...this.settingsOf(workload), ...this.secretHostsOf(workload)].flatMap(
         ({ field, settings, configMap }) =>
-          findNamedHosts(settings).map((host) => {
+          findNamedHosts(settings.map(withoutReferences)).map((host) => {
             // `DB_HOST=db` is a host, while `SERVER=web` could mean anything.
             const isNamed = host.isAddress || settings.every(({ key }) => hostKey.test(key));
             const isShared = configMap !== undefined && this.isShared(workload, configMap);
