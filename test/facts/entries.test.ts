@@ -4,6 +4,7 @@ import type { Sentence } from '#text/text.ts';
 import { redundantIngress } from '#api/add-ons/ingress.ts';
 import { Workbench } from '#scene/draw/apps/testing/workbench.ts';
 import { summarizeStops } from '#scene/judge/diagnosis/place-words.ts';
+import { stoppedOutside } from '#scene/record/stop-places.ts';
 import { parseAction } from '#scene/tell/story/testing/play.ts';
 import { say } from '#scene/tell/story/testing/words.ts';
 import { Activity } from '#session/playback/activity.ts';
@@ -32,6 +33,10 @@ function open(run = { ...newRun('default'), equipped: true }) {
       badge: english(result?.label),
       costs: costs.map(({ service }) => service),
       places: summarizeStops(costs[0]?.stops ?? []).named.map(({ name }) => english(name)),
+      hasUnexplainedPlace: stoppedOutside(
+        costs[0]?.stops ?? [],
+        (outcome.workloads ?? []).flatMap(({ members }) => members),
+      ),
       sentence: english(outcome.sentence),
       quoted: english(
         ...[...problems, ...chapters].flatMap(({ settings = [] }) =>
@@ -117,6 +122,7 @@ it('says that a database came back empty, and never advises a second one', () =>
     ),
   ]);
   expect(down.rules).toContain('data-not-persisted');
+  expect(down.hasUnexplainedPlace).toBe(false);
 
   const back = after(320);
   expect(back.places.slice(0, 2)).toEqual([
@@ -176,6 +182,51 @@ it('says what a power loss takes from a Redis that only saves snapshots', () => 
     row.includes('last snapshot'),
   ]);
   expect(Object.fromEntries(warned)).toEqual({ plain: true, logged: false });
+});
+
+it('tells what becomes of the files of an unknown image, or what it assumes about them', () => {
+  const { bench, after } = open();
+  const app = { image: 'example/app:1' };
+  const mounting = (mountPath: string) => ({ ...app, volumeMounts: [{ name: 'own', mountPath }] });
+  const apply = (name: string, container: object, ...sources: readonly object[]) => {
+    const volumes = sources.map((source) => ({ name: 'own', ...source }));
+    bench.apply(workload(name, container, { pod: { nodeName: 'w2-k8s', volumes } }));
+  };
+
+  apply('uploads', mounting('/app/uploads'), { emptyDir: {} });
+  apply('media', mounting('/srv/media'), { hostPath: { path: '/mnt/media' } });
+  apply('embedded', { ...app, env: [{ name: 'URL', value: 'sqlite:///./app.db' }] });
+  apply('scratch', mounting('/tmp'), { emptyDir: {} });
+  apply('known', { image: 'nginx' });
+  after(30, 'kubectl get pods');
+
+  expect(after(5, 'off w2-k8s').rows.toSorted()).toEqual([
+    expect.stringMatching(/^embedded: .* will be lost with the pod/),
+    expect.not.stringContaining('data'),
+    expect.stringMatching(/^media: .* intact in a hostPath on w2/),
+    expect.stringMatching(/^scratch: .* assumes that scratch stores no data inside its pod/),
+    expect.stringMatching(/^uploads: .* will be lost with the pod/),
+  ]);
+});
+
+it('sees a call in a URL whose password is a variable, and requests that no verdict explains', () => {
+  const { bench, after } = open();
+  const env = [
+    { name: 'PASS', valueFrom: { secretKeyRef: { name: 'db', key: 'pass' } } },
+    { name: 'URL', value: 'postgres://app:$(PASS)@db:5432/app' },
+  ];
+  bench.run('kubectl create secret generic db --from-literal=pass=example');
+  bench.apply(workload('db', postgres, { pod: { nodeName: 'w2-k8s' } }));
+  bench.apply(workload('api', { image: 'example/api:1', env }, { pod: { nodeName: 'w1-k8s' } }));
+  bench.apply(workload('web', { image: 'nginx' }, { replicas: 6 }));
+  bench.run('kubectl expose deploy db --port=5432; kubectl expose deploy web --port=80');
+  after(30);
+  after(5, 'traffic web.default:80 5');
+
+  expect(after(20, 'off w2-k8s')).toMatchObject({
+    rows: [expect.stringMatching(/^api: Down .* api can’t work without db/)],
+    hasUnexplainedPlace: true,
+  });
 });
 
 it('traces a lost DNS record and a failing probe back to the database’s node', () => {

@@ -38,6 +38,10 @@ export function involveSeveral(stops: readonly Stopped[]): boolean {
   return new Set(names).size > 1 || stops.some(({ place }) => place.kind === 'policy');
 }
 
+/** Whether some stopped at a workload that isn't one of these, such as an ingress controller. */
+export const stoppedOutside = (stops: readonly Stopped[], workloads: readonly string[]): boolean =>
+  stops.some(({ place }) => place.kind === 'workload' && !workloads.includes(place.ref));
+
 /** Each place once, the most frequent first. The total stays the same. */
 export function addUp(all: readonly Stopped[]): readonly Stopped[] {
   const totals = new Map<string, Stopped>();

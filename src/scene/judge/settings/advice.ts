@@ -5,7 +5,7 @@ import { requiredNodes } from '#api/core/node-selector.ts';
 import { isReady } from '#api/core/pod-state.ts';
 import { valueAt } from '#lib/value-at.ts';
 import { findDatabaseStorage } from '../../model/apps/database-storage.ts';
-import { findStoredData } from '../../model/apps/stored-data.ts';
+import { findStoredData, hasEmbeddedDatabase } from '../../model/apps/stored-data.ts';
 import type { Setting } from './setting.ts';
 import {
   isAlive,
@@ -27,26 +27,12 @@ export interface Advice extends Setting {
   readonly kind: 'replicas' | 'spread' | 'volume';
 }
 
-/** Signs of a program that keeps files of its own, which a second pod wouldn't share. */
-const dataPath = /\b(data|db|database|storage|uploads?|media|wp-content)\b/i;
-const embeddedDatabase = /sqlite|jdbc:h2|\.db$/i;
-
-function keepsData(app: Application, workload: Workload): boolean {
-  const { volumes = [], containers } = workload.spec;
-  const isScratch = (name: string) => volumes.some((each) => each.name === name && each.emptyDir);
-
-  return (
-    findDatabaseStorage(app, workload) !== undefined ||
-    workload.pods.some((pod) => findStoredData(app, workload, pod)) ||
-    volumes.some((each) => each.hostPath) ||
-    containers
-      .flatMap(({ volumeMounts = [] }) => volumeMounts)
-      .some(({ name, mountPath }) => isScratch(name) && dataPath.test(mountPath)) ||
-    [...app.settingsOf(workload)].some(({ settings }) =>
-      settings.some(({ value }) => embeddedDatabase.test(value)),
-    )
-  );
-}
+/** A second pod wouldn't share that data. */
+const keepsData = (app: Application, workload: Workload): boolean =>
+  findDatabaseStorage(app, workload) !== undefined ||
+  workload.pods.some((pod) => findStoredData(app, workload, pod)) ||
+  workload.spec.volumes?.some((each) => each.hostPath) === true ||
+  hasEmbeddedDatabase(app, workload);
 
 /** Whether it's a web server whose pods can stand in for each other. */
 function isReplicable(app: Application, workload: Workload): boolean {

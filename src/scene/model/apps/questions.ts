@@ -53,7 +53,7 @@ const isOfDatabase = ({ object: { spec } }: Entry<Service>): boolean =>
   spec.ports?.some(({ port }) => databasePorts.includes(port)) === true;
 
 /** The containers of a workload's pods in which a stand-in runs. */
-const standInsOf = (app: Application, { pods }: Workload) =>
+export const standInsOf = (app: Application, { pods }: Workload) =>
   pods.flatMap((pod) =>
     pod.object.spec.containers
       .filter(({ name }) => runsStandIn(app, pod, name))

@@ -1,6 +1,6 @@
 // Where a pod keeps data that its user would miss, whether or not we know its image.
-import type { Container, PersistentVolume, Pod } from '#api/generated/core-v1.ts';
-import type { Application, Workload } from '../application.ts';
+import type { Container, PersistentVolume, Pod, Volume } from '#api/generated/core-v1.ts';
+import { isOwn, type Application, type Workload } from '../application.ts';
 import type { Entry } from '../catalog.ts';
 import { findDatabaseStorage } from './database-storage.ts';
 import { volumeOfClaim } from './disks.ts';
@@ -21,7 +21,34 @@ const otherStores =
 
 const isStore = ({ image = '' }: Container): boolean => otherStores.test(image);
 
-/** Undefined for a pod that is no database or other store, and has no claim. */
+/** Signs of a program that keeps files of its own. */
+const dataPath = /\b(data|db|database|storage|uploads?|media|wp-content)\b/i;
+const embeddedDatabase = /sqlite|jdbc:h2|\.db$/i;
+
+/** For a pod that is no store, and has no claim. */
+function findOwnFiles(app: Application, workload: Workload): StoredData | undefined {
+  const { containers, volumes = [] } = workload.spec;
+  for (const { name: container, volumeMounts = [] } of containers)
+    for (const { name, mountPath, readOnly } of volumeMounts) {
+      const { emptyDir, hostPath } = volumes.find((each) => each.name === name) ?? {};
+      if ((emptyDir ?? hostPath) && !readOnly && dataPath.test(mountPath))
+        return { place: emptyDir ? 'emptyDir' : 'hostPath', container };
+    }
+
+  // With a volume that can be written to, we can't tell where the database's file is.
+  const isInContainer = volumes.every(isConfiguration) && hasEmbeddedDatabase(app, workload);
+  return isInContainer ? { place: 'container', container: containers[0]?.name ?? '' } : undefined;
+}
+
+export const hasEmbeddedDatabase = (app: Application, workload: Workload): boolean =>
+  [...app.settingsOf(workload)].some(({ settings }) =>
+    settings.some(({ value }) => embeddedDatabase.test(value)),
+  );
+
+const isConfiguration = (volume: Volume): boolean =>
+  Boolean(volume.configMap ?? volume.secret ?? volume.projected ?? volume.downwardAPI);
+
+/** Undefined for a pod that is no database or other store, and shows no sign of files of its own. */
 export function findStoredData(
   app: Application,
   workload: Workload,
@@ -45,15 +72,11 @@ export function findStoredData(
     return { place: hostPath && !nodeAffinity ? 'hostPath' : 'volume', container, volume };
   }
 
-  if (store === undefined) return undefined;
+  if (store === undefined) return isOwn(workload) ? findOwnFiles(app, workload) : undefined;
   if (volumes.some((each) => each.hostPath)) return { place: 'hostPath', container };
   if (volumes.some((each) => each.emptyDir)) return { place: 'emptyDir', container };
 
-  const isRemote = volumes.some(
-    (each) => !(each.configMap ?? each.secret ?? each.projected ?? each.downwardAPI),
-  );
-
-  return { place: isRemote ? 'volume' : 'container', container };
+  return { place: volumes.every(isConfiguration) ? 'container' : 'volume', container };
 }
 
 /** Whether a replacement on another node would start without the pod's data. */

@@ -13,6 +13,7 @@ import type { AppVerdict, Casualty } from '../../judge/verdicts/app-verdict.ts';
 import { fates, isLoss, type DataFate } from '../../judge/verdicts/data-fate.ts';
 import { isOwn, type Application, type Workload } from '../../model/application.ts';
 import { findDatabaseStorage, savesOnlySnapshots } from '../../model/apps/database-storage.ts';
+import { standInsOf } from '../../model/apps/questions.ts';
 import type { Ref } from '../../model/catalog.ts';
 import { shortList, shortMachine } from '../../record/names.ts';
 
@@ -64,7 +65,8 @@ const data = defineTexts('verdict.data', {
   intact: 'The data of {{names, and}} is intact.',
   snapshots:
     'Without `appendonly yes`, a power loss takes what {{names, and}} wrote since the last snapshot.',
-  assumesEmpty: 'This assumes that the app works with an empty database.',
+  assumesEmpty: 'This assumes that the app reconnects, and works with an empty database.',
+  assumesNone: 'This assumes that {{name}} stores no data inside its pod.',
   localClass: 'Our `{{storageClass}}` storage is local to a node. Yours may not be.',
   advice:
     'A PersistentVolumeClaim would keep it. On local storage, the pod then waits for its node.',
@@ -75,6 +77,8 @@ export interface VerdictRow {
   readonly kind: AppVerdict['kind'];
   /** The workload that caused it. */
   readonly ref: Ref;
+  /** The app's workloads. The row doesn't explain a request that stopped at another. */
+  readonly members: readonly Ref[];
   /** The app's. It has a namespace if another workload has the same name. */
   readonly name: string;
   /** Whose it is, if it isn't the user's. */
@@ -209,10 +213,14 @@ export function describeVerdict(then: Application, verdict: AppVerdict): Verdict
     Boolean(verdict.calls?.length) &&
     losses.some((each) => isDatabase(then, each));
   const assumptions = assumesEmpty ? [data.assumesEmpty()] : [];
+  // We can't see inside an unknown image, and silence would say that nothing was lost.
+  if (cause && verdict.data.length === 0 && standInsOf(then, cause.workload).length > 0)
+    assumptions.push(data.assumesNone({ name: cause.workload.name }));
 
   return {
     kind,
     ref: ((cause ?? verdict.data[0])?.workload ?? app.front).ref,
+    members: app.workloads.map(({ ref }) => ref),
     name: distinctName(app.front.ref, own),
     owner: isOwn(app.front) ? undefined : states[isOurs ? 'ours' : 'addOn'](),
     state: describeState(verdict),

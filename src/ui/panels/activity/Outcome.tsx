@@ -45,8 +45,7 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
   const isNewest = useActivity(({ entries }) => entries.at(-1) === entry);
   const hidesProblems = useHidesProblems();
   const { workloads = [], isOlder = false } = told ?? {};
-  // A verdict says where the requests stopped, and why.
-  const hasVerdict = entry.isFault && workloads.some(({ kind }) => kind !== 'short');
+  const verdicts = workloads.filter(({ kind }) => entry.isFault && kind !== 'short');
   const sentence = told?.sentence ?? placeholderOf(entry, awaitsPlay);
   const awaitsChapters = isAheadOfMap && entry.line !== '' && !entry.isFault;
   // The remaining questions follow an answer to its own entry.
@@ -57,7 +56,11 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
     <>
       {!isPast && !isCostAhead && (
         <div className={css.costs}>
-          <Costs entry={entry} hasPlaces={!hidesProblems && !hasVerdict} />
+          <Costs
+            entry={entry}
+            hasPlaces={!hidesProblems}
+            explained={verdicts.flatMap(({ members }) => members)}
+          />
         </div>
       )}
       {isOfApply && <Questions entry={entry} />}
