@@ -43,10 +43,12 @@ async function inPage(browser: Browser, url: string, text: string): Promise<Figu
       await page.goto(url + address);
       await page.locator(shown).first().waitFor();
     });
+
   const show = async (name: string, drawn: string) => {
     await pointAt(page, `[data-picture="${name}"]`);
     return clickToFrameMs(page, `[data-picture="${name}"]`, `[data-view="${name}"] ${drawn}`);
   };
+
   page.setDefaultTimeout(120_000);
 
   const figures = {

@@ -11,6 +11,7 @@ afterEach(() => {
 
 function openPage({ isWide = true } = {}) {
   const running = new Set<FakeWorker>();
+
   class FakeWorker extends EventTarget {
     seed: number | undefined;
 
