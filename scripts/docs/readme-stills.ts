@@ -88,4 +88,9 @@ await withPage(async (browser, url) => {
   await page.goto(liveUrl);
   await page.locator('[data-embed-phase="running"]').waitFor();
   await save(page, 'live-cluster');
+
+  await page.setViewportSize({ width: 700, height: 560 });
+  await page.goto(`${url}figure.html?figure=election`);
+  await page.getByRole('button', { name: 'Disconnect the leader' }).waitFor();
+  await save(page, 'close-up');
 });
