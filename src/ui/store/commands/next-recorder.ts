@@ -1,15 +1,12 @@
 // Most of the wait for Share's draft goes into loading a new worker and starting its cluster. So that
-// happens while the user reads what an input did, or at the latest when they point at Share.
+// happens while the user reads (`app/prepare-share.ts`), or at the latest when they point at Share.
 import { sameJson } from '#lib/equality.ts';
 import type { PrepareRequest } from '#scripted/script.ts';
 import type { ToSession } from '#session/protocol.ts';
 import { shopRun } from '#session/run/opening.ts';
-import { isWide } from '../../design/wide.ts';
 import type { Page } from '../page.ts';
 import { createWorker } from '../connection/worker-port.ts';
 
-/** By then, the input's own work and that of the spare worlds is usually done. */
-const afterInputMs = 5000;
 /** A worker that nobody has taken by then only wastes memory. */
 const keepMs = 300_000;
 
@@ -36,21 +33,9 @@ export class NextRecorder {
       : { kind: 'prepare-recording', run: { ...run, inputs } };
   }
 
-  /** A phone has no memory to spare, and a learner is busy with the lesson. */
-  prepareAfterInputs(): void {
-    const { lesson, run } = this.page;
-    const prepareIfLikely = () => {
-      const hasDraft = this.firstMessage.kind === 'prepare-recording';
-      if (hasDraft && isWide() && lesson.state.phase === 'list') this.prepare();
-    };
-
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    run.subscribe((now, before) => {
-      if (now.inputs === before.inputs) return;
-      clearTimeout(timer);
-      // A cluster that was only opened has not been worked on.
-      if (now.run === before.run) timer = setTimeout(prepareIfLikely, afterInputMs);
-    });
+  /** Whether there is a cluster to start ahead of time, and not only code to load. */
+  get hasDraft(): boolean {
+    return this.firstMessage.kind === 'prepare-recording';
   }
 
   prepare(): void {

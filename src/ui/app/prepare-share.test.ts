@@ -1,8 +1,9 @@
 // Tests when a worker is started for Share ahead of time, and that there is never more than one.
 import { afterEach, expect, test, vi } from 'vitest';
 import { newRun } from '#session/run/opening.ts';
-import { fakePage } from '../testing/fake-page.ts';
-import { NextRecorder } from './next-recorder.ts';
+import { fakePage } from '../store/testing/fake-page.ts';
+import { NextRecorder } from '../store/commands/next-recorder.ts';
+import { prepareShareAfterInputs } from './prepare-share.ts';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -31,7 +32,7 @@ function openPage({ isWide = true } = {}) {
   vi.stubGlobal('matchMedia', () => ({ matches: isWide }));
 
   const recorder = page.part(NextRecorder);
-  recorder.prepareAfterInputs();
+  prepareShareAfterInputs(page);
   page.run.restart(newRun('default', 1), [], 45_000);
 
   const actAndRead = () => {
