@@ -19,14 +19,10 @@ async function openEmpty(browser: Browser, url: string, tab: string): Promise<Pa
   return page;
 }
 
-/** The editor, and the worlds that follow any first input, exist before the first reading of the heap. */
+/** The editor has loaded before the first reading of the heap. */
 export const measureLargeConfigMap = (): Promise<Figures> =>
   withPage(async (browser, url) => {
     const page = await openEmpty(browser, url, '[data-editor]');
-    await page.locator('[data-tab="terminal"]').click();
-    await type(page, 'kubectl create configmap small', 'small created');
-    await page.waitForTimeout(2 * settleMs);
-
     const lines = Array.from({ length: 4000 }, (_, at) => `    setting.${at}=`.padEnd(49, 'x'));
     const head = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: big\ndata:\n  app.conf: |';
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
