@@ -19,24 +19,34 @@ async function openEmpty(browser: Browser, url: string, tab: string): Promise<Pa
   return page;
 }
 
-/** The editor has loaded before the first reading of the heap. */
+/** Pastes it into the editor, and applies it. Each line has 50 bytes. */
+async function applyConfigMap(page: Page, name: string, lineCount: number): Promise<void> {
+  const lines = Array.from({ length: lineCount }, (_, at) => `    setting.${at}=`.padEnd(49, 'x'));
+  const head = `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\ndata:\n  app.conf: |`;
+  await page.evaluate((text) => navigator.clipboard.writeText(text), [head, ...lines].join('\n'));
+  await page.locator('[data-editor="monaco"]').click();
+  for (const key of ['A', 'V', 'Enter']) await page.keyboard.press(`Control+${key}`);
+  await page.locator('[data-entry]', { hasText: `ConfigMap ${name}` }).waitFor();
+  await page.waitForTimeout(settleMs);
+}
+
+/** Any first input starts Share's worker. A ConfigMap of one line measures that apart. */
 export const measureLargeConfigMap = (): Promise<Figures> =>
   withPage(async (browser, url) => {
     const page = await openEmpty(browser, url, '[data-editor]');
-    const lines = Array.from({ length: 4000 }, (_, at) => `    setting.${at}=`.padEnd(49, 'x'));
-    const head = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: big\ndata:\n  app.conf: |';
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.evaluate((text) => navigator.clipboard.writeText(text), [head, ...lines].join('\n'));
-    await page.locator('[data-editor="monaco"]').click();
+
+    const untouched = await readMegabytes(browser);
+    await applyConfigMap(page, 'small', 1);
+    await page.waitForTimeout(settleMs);
 
     const before = await readMegabytes(browser);
     const cpuMs = await startCpuWatch(browser);
-    for (const key of ['A', 'V', 'Enter']) await page.keyboard.press(`Control+${key}`);
-    await page.locator('[data-entry]', { hasText: 'ConfigMap big' }).waitFor();
-    await page.waitForTimeout(settleMs);
+    await applyConfigMap(page, 'big', 4000);
     return {
       configMapCpuMs: await cpuMs(),
       configMapMegabytes: (await readMegabytes(browser)) - before,
+      firstInputMegabytes: before - untouched,
     };
   });
 

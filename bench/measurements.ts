@@ -397,7 +397,7 @@ export const measurements: readonly Measurement[] = [
   {
     name: 'configmap',
     what: 'pasting and applying a ConfigMap of 200 kB in Chromium: CPU time, and the growth of the heap',
-    figures: ['configMapCpuMs', 'configMapMegabytes'],
+    figures: ['configMapCpuMs', 'configMapMegabytes', 'firstInputMegabytes'],
     measure: measureLargeConfigMap,
   },
   {
