@@ -209,6 +209,21 @@ it('tells what becomes of the files of an unknown image, or what it assumes abou
   ]);
 });
 
+it('names the pods whose data is at stake, if the workload has others', () => {
+  const { bench, after } = open();
+  const app = { image: 'example/app:1', volumeMounts: [{ name: 'own', mountPath: '/uploads' }] };
+  const pod = { volumes: [{ name: 'own', emptyDir: {} }] };
+  bench.apply(workload('files', app, { replicas: 3, pod }));
+  after(30, 'kubectl get pods');
+
+  expect(after(5, 'off w2-k8s').rows).toEqual([
+    expect.stringMatching(/The data of files-\w{5} isn’t on a persistent volume/),
+  ]);
+  expect(after(400).rows).toEqual([
+    expect.stringMatching(/without some of its data The data of files-\w{5} wasn’t on/),
+  ]);
+});
+
 it('sees a call in a URL whose password is a variable, and requests that no verdict explains', () => {
   const { bench, after } = open();
   const env = [

@@ -167,7 +167,7 @@ function findData(loss: NodeLoss, { workloads }: UserApp, recoveredMs = 0): read
 
   return workloads.flatMap((workload) => {
     const data = findDataFate(then, later, workload);
-    const isExposed = data !== undefined && loss.nodes.includes(data.node);
+    const isExposed = data?.pods.some((pod) => loss.nodes.includes(nodeOf(pod)));
     return data && (isExposed || data.fate === 'intact') ? data : [];
   });
 }

@@ -28,7 +28,10 @@ export const fates = [
 export interface DataFate {
   readonly workload: Workload;
   readonly fate: (typeof fates)[number];
-  readonly node: string;
+  /** The pods that this fate holds for. */
+  readonly pods: readonly Entry<Pod>[];
+  /** Whether the workload had other pods too. */
+  readonly isPartial: boolean;
   /** Set if the volume is local only because of Terrarium's storage, whatever its class is called. */
   readonly localClass?: string | undefined;
 }
@@ -99,8 +102,8 @@ export function findDataFate(
   later: Application,
   workload: Workload,
 ): DataFate | undefined {
-  return workload.pods
-    .filter((pod) => isPodRunning(recordOf(then, pod)))
+  const running = workload.pods.filter((pod) => isPodRunning(recordOf(then, pod)));
+  const all = running
     .flatMap((pod) => {
       const [data, node] = [findStoredData(then, workload, pod), nodeOf(pod)];
       const fate =
@@ -108,7 +111,12 @@ export function findDataFate(
           ? fateOfVolume(data, node, later)
           : data && fateOnNode(data, pod, workload, later);
 
-      return fate ? { ...fate, workload, node } : [];
+      return fate ? { ...fate, pod } : [];
     })
-    .sort((a, b) => fates.indexOf(a.fate) - fates.indexOf(b.fate))[0];
+    .sort((a, b) => fates.indexOf(a.fate) - fates.indexOf(b.fate));
+  if (all[0] === undefined) return undefined;
+
+  const { fate, localClass } = all[0];
+  const pods = all.filter((each) => each.fate === fate).map(({ pod }) => pod);
+  return { workload, fate, localClass, pods, isPartial: pods.length < running.length };
 }

@@ -11,11 +11,12 @@ import type { Advice } from '../../judge/settings/advice.ts';
 import type { Setting } from '../../judge/settings/setting.ts';
 import type { AppVerdict, Casualty } from '../../judge/verdicts/app-verdict.ts';
 import { fates, isLoss, type DataFate } from '../../judge/verdicts/data-fate.ts';
+import { nodeOf } from '../../judge/verdicts/workload-outage.ts';
 import { isOwn, type Application, type Workload } from '../../model/application.ts';
 import { findDatabaseStorage, savesOnlySnapshots } from '../../model/apps/database-storage.ts';
 import { standInsOf } from '../../model/apps/questions.ts';
 import type { Ref } from '../../model/catalog.ts';
-import { shortList, shortMachine } from '../../record/names.ts';
+import { shortList, shortMachine, shortPod } from '../../record/names.ts';
 
 const states = defineTexts('verdict.state', {
   gone: 'Gone',
@@ -31,6 +32,7 @@ const states = defineTexts('verdict.state', {
   wasDown: 'Was down for {{time}}',
   wasPartlyDown: 'Was partly down for {{time}}',
   emptied: 'Started again without its data',
+  partlyEmptied: 'Started again without some of its data',
   short: 'Missing a pod',
   ours: 'our add-on',
   addOn: 'add-on',
@@ -115,7 +117,11 @@ function describeState(verdict: AppVerdict): Sentence {
   const time = downMs === undefined ? undefined : clock(downMs);
   if (kind === 'gone' && app.workloads.length === 1) return states.gone();
   if (isServing(verdict) && time) return states[isPartial ? 'wasPartlyDown' : 'wasDown']({ time });
-  if (kind === 'emptied' || kind === 'short') return states[kind]();
+  if (kind === 'short') return states.short();
+  if (kind === 'emptied')
+    return verdict.data.filter(isLoss).every((each) => each.isPartial)
+      ? states.partlyEmptied()
+      : states.emptied();
 
   const { nodes = [] } = cause?.outage ?? {};
   const parts = [states[isPartial ? 'partlyDown' : 'down']()];
@@ -161,18 +167,22 @@ function* describeCause(
   if (waitingClient !== undefined) yield reasons.stillWaiting({ client: waitingClient });
 }
 
+/** The other pods may still have theirs. */
+const holdersOf = ({ workload, pods, isPartial }: DataFate): readonly string[] =>
+  isPartial ? pods.map(({ name }) => shortPod(name)).sort() : [workload.name];
+
 const keptFates: readonly DataFate['fate'][] = ['willBeLeft', 'waiting', 'intact'];
 
 function* describeData(app: Application, all: readonly DataFate[]): Iterable<Sentence> {
   for (const fate of fates) {
     const some = all.filter((each) => each.fate === fate);
-    const node = listNodes(some.map((each) => each.node));
+    const node = listNodes(some.flatMap(({ pods }) => pods.map(nodeOf)));
     const storageClass = some.find(({ localClass }) => localClass)?.localClass;
     const stale = some.filter(
       ({ workload }) => keptFates.includes(fate) && savesOnlySnapshots(app, workload),
     );
 
-    if (some.length > 0) yield data[fate]({ ...namesOf(some.map((each) => each.workload)), node });
+    if (some.length > 0) yield data[fate]({ names: shortList(some.flatMap(holdersOf)), node });
     if (stale.length > 0) yield data.snapshots(namesOf(stale.map((each) => each.workload)));
     if (storageClass !== undefined) yield data.localClass({ storageClass });
   }
