@@ -427,6 +427,13 @@ it('a pull from a registry that is off runs into its time limit', () => {
   );
 });
 
+it('a node stays Ready until its runtime has been down for 30 s', () => {
+  const ready = `kubectl get node minikube -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}'`;
+  expect(sh(`ssh minikube systemctl stop containerd; sleep 25; ${ready}`)).toBe('True');
+  expect(sh(`sleep 25; ${ready}`)).toBe('False');
+  sh('ssh minikube systemctl start containerd; kubectl wait --for=condition=Ready node/minikube');
+});
+
 it('a pod cannot be killed while the runtime is down', () => {
   sh('ssh minikube systemctl stop containerd; kubectl delete pod small --wait=false; sleep 65');
   expect(eventsOf('minikube')).toContain(

@@ -230,11 +230,11 @@ export class Kubelet implements KubeletContext {
   /** The changes to pods that came while the runtime was down, oldest first. */
   readonly #skipped: [type: 'add' | 'update' | 'delete', pod: Pod][] = [];
 
-  /** A runtime that only restarts is back before the node has reported it. */
+  /** A kubelet that has just started goes by what its Node last reported. */
   get #isRuntimeDown(): boolean {
-    const { isHanging, isReady } = this.runtime;
+    const { isSilent, isReady } = this.runtime;
     const { message = '' } = findCondition(this.node()?.status?.conditions, 'Ready') ?? {};
-    return isHanging || (!isReady && message.includes(runtimeDown));
+    return isSilent || (!isReady && message.includes(runtimeDown));
   }
 
   /** Handles the changes that have waited for the runtime, if it's back. */

@@ -50,7 +50,7 @@ export class RuntimeClient {
   readonly #pods = new Map<string, PodRuntime>();
   #onChange: (podUid: string, event: ContainerEvent | undefined) => void = () => {};
   #isListed = false;
-  /** When the status check that is still unanswered began. */
+  /** When the first status check began that the runtime hasn't answered since. */
   #askedMs: number | undefined;
 
   constructor(host: PrivilegedHost, criSocket: string) {
@@ -140,7 +140,6 @@ export class RuntimeClient {
         logged = error.message;
       }
 
-      this.isReady = false;
       yield* this.#host.clock.sleep(1000);
     }
   }
@@ -153,18 +152,15 @@ export class RuntimeClient {
       this.isReady = status.runtimeReady;
       this.isNetworkReady = status.networkReady;
       this.networkMessage = status.networkMessage;
-    } catch (error) {
-      if (!(error instanceof RuntimeFailure)) throw error;
-      this.isReady = false;
-      this.isNetworkReady = false;
-      this.networkMessage = error.message;
-    } finally {
       this.#askedMs = undefined;
+    } catch (error) {
+      // The last answer stands, so a runtime that only restarts leaves its node Ready.
+      if (!(error instanceof RuntimeFailure)) throw error;
     }
   }
 
-  /** A runtime that hangs never fails a check, but counts as down all the same. */
-  get isHanging(): boolean {
+  /** Whether its checks have failed or hung for so long that it counts as down. */
+  get isSilent(): boolean {
     return this.#askedMs !== undefined && this.#host.clock.nowMs() - this.#askedMs > maxSilenceMs;
   }
 

@@ -85,7 +85,7 @@ export class NodeHeartbeat {
       runtime: {
         name: runtime.runtimeName,
         version: runtime.runtimeVersion,
-        isReady: runtime.isReady && !runtime.isHanging,
+        isReady: runtime.isReady && !runtime.isSilent,
         isNetworkReady: runtime.isNetworkReady,
         networkMessage: runtime.networkMessage,
       },
