@@ -114,6 +114,17 @@ describe('requests', () => {
     ).toBe('etcdserver: too many operations in txn request');
   });
 
+  test('a single member on a slow disk has no heartbeat to be late with', () => {
+    const cluster = createTestCluster({ members: 1 });
+    const { call } = rpcHelpers(cluster);
+    const leader = cluster.leader();
+    cluster.world.machine(leader).setFsync(1200);
+    call(0, 'KV/Put', { key: 'slow', value: 1 });
+
+    expect(cluster.log(leader)).toContain('slow fdatasync');
+    expect(cluster.log(leader)).not.toContain('heartbeat on time');
+  });
+
   test('a slow disk is warned of: the sync, the late heartbeat, the reads that waited', () => {
     const cluster = createTestCluster();
     const { call, settle } = rpcHelpers(cluster);

@@ -174,13 +174,16 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
     this.membership.assume(start.members);
     this.peers.self = config.name;
     start.wal.onSlowSync = (tookMs) => this.warnSlow('sync', tookMs, 'slow fdatasync', '1s');
-    this.driver.onLateHeartbeat = (tookMs) =>
+    this.driver.onLateHeartbeat = (tookMs) => {
+      // A single member has nobody to send one to.
+      if (this.membership.list().length === 1) return;
       this.warnSlow(
         'heartbeat',
         tookMs,
         'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk',
         `${2 * config.heartbeatMs}ms`,
       );
+    };
   }
 
   *start(): Task<void> {
