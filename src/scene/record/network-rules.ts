@@ -39,10 +39,17 @@ export function isolates({ kind, from, to }: FaultRule): boolean {
 export const machinesOf = ({ from, to }: FaultRule): readonly string[] =>
   [...from, ...to].filter((name) => name !== '*');
 
+const sizeOf = (side: readonly string[]): number => (side.includes('*') ? Infinity : side.length);
+
 /** The rule's two sides, the smaller one first. */
 export function sidesOf({ from, to }: FaultRule): readonly [readonly string[], readonly string[]] {
-  const sizeOf = (side: readonly string[]) => (side.includes('*') ? Infinity : side.length);
   return sizeOf(from) <= sizeOf(to) ? [from, to] : [to, from];
+}
+
+/** Whether the machine's side is no larger than the other. That holds for both ends of one link. */
+export function isOnSmallerSide(rule: FaultRule, machine: string): boolean {
+  const [small, large] = sidesOf(rule);
+  return small.includes(machine) || (sizeOf(small) === sizeOf(large) && large.includes(machine));
 }
 
 /**

@@ -1,7 +1,7 @@
 // What is really the case at one moment, beside what Kubernetes reports. Everything that speaks of
 // the cluster's state or draws it asks here. README.md explains the model and its invariants.
 import { memoize, memoizeByIdentity } from '#lib/memoize.ts';
-import { cutsRaft } from '../../record/network-rules.ts';
+import { cutsRaft, isOnSmallerSide } from '../../record/network-rules.ts';
 import type {
   NodeRecord,
   PodRecord,
@@ -229,7 +229,7 @@ export class Facts {
     const cuts =
       servers.length === 0
         ? isolations
-        : obstacles.filter(({ rule, machines }) => rule && machines.includes(name));
+        : obstacles.filter(({ rule }) => rule && isOnSmallerSide(rule, name));
     const stops = infrastructure.outagesOf(name, 'kubelet');
 
     const reported = record?.table === 'node' ? record.ready : undefined;
