@@ -36,6 +36,8 @@ export interface ComponentFacts {
   emptiedDataDirOf(machine: string): string | undefined;
   /** The settings of the pod's kubelet when it created the pod's sandbox. */
   clusterDnsOf(pod: Pod): ClusterDns | undefined;
+  /** Whether the node controller has found so many nodes lost that it taints no more, or fewer. */
+  readonly holdsBackEvictions: boolean;
   /** The errors that components are still repeating, although nothing is starting or recovering. */
   readonly repeatedErrors: readonly LoggedError[];
   /** The machines whose latest kubectl command couldn't connect, was denied, or got a server error. */
@@ -52,6 +54,7 @@ export const noComponentFacts: ComponentFacts = {
   unmountedPathsOf: () => [],
   emptiedDataDirOf: () => undefined,
   clusterDnsOf: () => undefined,
+  holdsBackEvictions: false,
   repeatedErrors: [],
   refusals: [],
   storageError: undefined,
@@ -132,6 +135,7 @@ export class ComponentLog {
   private readonly machinesWithEtcdData = new Set<string>();
   /** Keyed by the pod's uid. */
   private readonly podDns = new Map<string, ClusterDns | undefined>();
+  private readonly zones = new Logs<{ readonly state: string }>(64);
   private readonly storageErrors = new Logs<{ readonly text: string }>(400);
   private readonly bugs = new Logs<LoggedError>(400);
   private readonly recoveries = new Logs<object>(400);
@@ -166,6 +170,9 @@ export class ComponentLog {
           this.storageErrors.add('', atMs, { text: data.message });
         return;
       }
+      case 'controller.zone-state':
+        this.zones.add(data.zone, atMs, { state: data.state });
+        return;
       case 'etcd.role':
         if (data.role === 'leader') this.recoveries.add('', atMs, {});
         return;
@@ -248,7 +255,12 @@ export class ComponentLog {
   at(atMs: number): ComponentFacts {
     const settledMs = this.recoveries.latest('', atMs)?.atMs ?? -Infinity;
     const bug = this.bugs.latest('', atMs);
+    const zones = this.zones.keys().flatMap((zone) => this.zones.latest(zone, atMs)?.state ?? []);
     return {
+      // A zone that is lost whole is emptied at the usual rate, as long as another is up.
+      holdsBackEvictions:
+        zones.includes('PartialDisruption') ||
+        (zones.length > 0 && zones.every((state) => state === 'FullDisruption')),
       bug: bug && atMs - bug.atMs < bugMs ? bug : undefined,
       lastErrorOf: (machine, program) => {
         const error = this.errors.latest(`${machine}/${program}`, atMs);

@@ -51,6 +51,8 @@ const texts = defineTexts('problem.node-lost', {
     one: 'One of your pods on this node isn’t Ready, and no eviction is scheduled',
     other: '{{count}} of your pods on this node aren’t Ready, and no eviction is scheduled',
   },
+  heldBack:
+    'So many nodes are NotReady that Kubernetes suspects the network, and holds back evictions',
   held: 'StatefulSet `{{name}}` won’t replace its pod until the old one is confirmed stopped',
 });
 
@@ -66,6 +68,10 @@ function willBeEvicted(app: Application, node: Entry<Node>, pod: Entry<Pod>): bo
   const taints = (node.object.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute');
   return taints.length > 0 && computeStayMs(taints, pod.object.spec.tolerations ?? []) < Infinity;
 }
+
+const isHeldBack = (app: Application, { object }: Entry<Node>): boolean =>
+  app.observed.components.holdsBackEvictions &&
+  !object.spec?.taints?.some(({ effect }) => effect === 'NoExecute');
 
 /** What happens to the user's pods on a node that is NotReady, if it's the same for all of them. */
 function describeFate(app: Application, node: Entry<Node>, pods: readonly Entry<Pod>[]) {
@@ -135,6 +141,7 @@ function describeLoss(app: Application, node: Entry<Node>): Finding {
 
   const fate = isNoticed ? describeFate(app, node, waiting) : undefined;
   if (fate !== undefined) consequences.push(fate);
+  if (fate !== undefined && isWatched && isHeldBack(app, node)) consequences.push(texts.heldBack());
 
   const sinceMs = outages[0] && outages[0].sinceMs - app.infrastructure.epochMs;
   return {
