@@ -75,7 +75,12 @@ export function whyNotServing(app: Application, machine: string): readonly Cause
       .filter(({ rule }) => rule && etcd.state === 'led' && affectsLink(rule, machine, etcd.leader))
       .map(causeOfOutage);
 
-    return [own ?? unready(app, { machine, program }), ...toLeader, ...findSlowDisks(app)];
+    // Another follower's disk holds up no request of this server.
+    const disks = findSlowDisks(app).filter(
+      (disk) => disk.machine === machine || (etcd.state === 'led' && disk.machine === etcd.leader),
+    );
+
+    return [own ?? unready(app, { machine, program }), ...toLeader, ...disks];
   }
 
   const clocks = infrastructure.outages.filter(

@@ -1,5 +1,6 @@
 // The ability to resolve a Service's name: a route from the user's pods to a DNS pod that answers.
 import { defineTexts } from '#text/text.ts';
+import { isReady } from '#api/core/pod-state.ts';
 import type { PodRecord } from '../../record/records.ts';
 import { isAlive, type Application } from '../application.ts';
 import { checkClient } from '../causes/failed-lookup.ts';
@@ -34,6 +35,9 @@ function findServers(app: Application) {
   const pods = (service ? app.selectedBy(service) : []).flatMap((each) => each.pods);
   return { service, pods };
 }
+
+export const dnsNodesOf = (app: Application): readonly string[] =>
+  findServers(app).pods.flatMap(({ object }) => object.spec.nodeName ?? []);
 
 /** Undefined if the pod answers. Otherwise the roots of that, which may be unknown. */
 function whySilent(app: Application, pod: PodRecord): readonly Cause[] | undefined {
@@ -124,7 +128,10 @@ function judgeRoutes(app: Application, nodes: readonly string[]): Standing {
     );
 
   // Kubernetes takes a pod out of its Service once its node stops reporting, even if it still answers.
-  const unlisted = answering
+  const dropped = answering
+    .filter(({ node }) => factsOf(app).hasOutage(node))
+    .filter(({ uid }) => pods.some((pod) => pod.uid === uid && !isReady(pod.object)));
+  const unlisted = dropped
     .flatMap(({ node }) => factsOf(app).node(node).outages)
     .map((outage) => rootOf(app, outage));
   const causes = flawed.flatMap(({ node, routes }) =>
@@ -133,7 +140,8 @@ function judgeRoutes(app: Application, nodes: readonly string[]): Standing {
       : routes.flatMap((each) => each ?? []),
   );
   const noRoute = texts.noRoute({ nodes: listNodes(dead.map(({ node }) => node)) });
-  const areUnlisted = unlisted.length > 0 && checked.every(({ routes }) => routes.length === 0);
+  const areUnlisted =
+    dropped.length === answering.length && checked.every(({ routes }) => routes.length === 0);
   if (dead.length === nodes.length)
     return stopped(areUnlisted ? texts.unlisted() : noRoute, causes);
 
@@ -145,7 +153,7 @@ export function judgeNames(app: Application): Standing {
   const nodes = nodesInUse(app);
   if (nodes.length === 0) return withoutNodes(app);
 
-  const servers = findServers(app).pods.map(({ object }) => object.spec.nodeName);
+  const servers = dnsNodesOf(app);
   const uses = (from: string, to: string) => nodes.includes(from) && servers.includes(to);
   return unlessDisturbed(app, judgeRoutes(app, nodes), ['lossy', 'slow'], uses);
 }

@@ -15,7 +15,8 @@ import { stopsMachine, type Outage } from '../infrastructure.ts';
 import type { Stop } from '../observed.ts';
 import { partly, stopped, unlessDisturbed, works, type Standing } from './ability.ts';
 import { causeOfOutage, describeRoots, reasonOf, rootOf, type Cause } from './cause.ts';
-import { judgeNames } from './names.ts';
+import { dnsNodesOf, judgeNames } from './names.ts';
+import { nodesInUse } from './nodes.ts';
 
 const texts = defineTexts('ability.app', {
   answers: '{{name}} has answered every request in the last {{seconds}} s',
@@ -107,7 +108,10 @@ export function describeStop(stop: Stop, others: readonly Stop[]): Sentence | un
   const isOnOneNode = alike.every((each) => keyOfPlace(each.place) === keyOfPlace(place));
   const isOnly = alike.length === others.length && (isOnOneNode || place.kind === 'workload');
   // The map may no longer show a pod there.
-  const isGone = place.kind === 'workload' && stop.failure.kind === 'unused-address';
+  const isGone =
+    place.kind === 'workload' &&
+    stop.failure.kind === 'unused-address' &&
+    stop.exited !== undefined;
   return joinSentences([
     isOnly ? texts.stopAt() : texts.manyStopAt(),
     describePlace(place, isOnOneNode),
@@ -161,7 +165,9 @@ function judgeAnswering(app: Application, { target, service }: VisitedApp): Stan
   const client = app.infrastructure.traffic.find((each) => each.target === target);
   if (client === undefined || !isStillResponding(app, target)) {
     const unproven: Standing = { ...stopped(texts.unproven({ name })), state: 'unknown' };
-    return unlessDisturbed(app, unproven, ['lossy', 'slow'], () => true);
+    const nodes = [...nodesInUse(app), ...dnsNodesOf(app)];
+    const uses = (from: string, to: string) => nodes.includes(from) && nodes.includes(to);
+    return unlessDisturbed(app, unproven, ['lossy', 'slow'], uses);
   }
 
   // A 3xx or 4xx is no failure of the cluster, but no success either.
