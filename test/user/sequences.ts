@@ -44,6 +44,8 @@ export const otherSequences = {
   'each cluster has its own open files':
     'type(a.yaml),save(),type(b.yaml),save(),openFile(0),leaveAndReturn(cluster)',
   'a reload keeps the file menu': 'type(a.yaml),save(),type(b.yaml),reload()',
+  'a closed file stays closed':
+    'type(a.yaml),apply(),type(a.yaml),discard(),reload(),reload(),leaveAndReturn(tab),shareLink()',
   'a link has the file menu': 'type(a.yaml),save(),type(b.yaml),openFile(0),shareLink()',
   "a slow write isn't a refusal":
     'toggleSlowDatabase(),runLine(),wait(),type(a.yaml),wait(),reload()',

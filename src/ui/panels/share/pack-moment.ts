@@ -58,6 +58,9 @@ function unsavedFiles({ files, drafts }: Page): readonly HomeFile[] {
 /** The one in front is last. An earlier moment's link must not name a file from after it. */
 function openFiles({ files }: Page, { inputs }: Run, isCut: boolean): readonly string[] {
   const { chosen } = files.state;
+  // A link that names no file opens the applied ones, which the user has closed.
+  if (chosen !== undefined && files.tabs().length === 0 && !isCut) return [nameOf(helloPath)];
+
   const sent = isCut ? JSON.stringify(inputs) : undefined;
   return files
     .tabs()
