@@ -33,6 +33,8 @@ export const otherSequences = {
     'runLine(),fillStorage(),openTab(),type(a.yaml),reload(),reload()',
   "going back before an Apply doesn't turn a command's output into typing":
     'upload(b.yaml false),writeFromTerminal(b.yaml >),apply(),scrub(0),continueFromHere()',
+  'a reload keeps an untouched cluster that the URL no longer names':
+    'startExam(),type(a.yaml),submitExam(),reload(),reload(),newCluster(),reload()',
   'an exam that runs out is graded': 'startExam(),runLine(),comeBackLater(1 true)',
   'a retake keeps the best score':
     'startExam(),solveQuestion(),submitExam(),startExam(),submitExam(),backUpAndRestore()',

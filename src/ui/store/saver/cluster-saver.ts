@@ -54,6 +54,13 @@ export interface Dependencies {
   readonly onBranch?: () => void;
 }
 
+interface Beginning {
+  readonly address?: string | undefined;
+  readonly attempt?: SavedAttempt | undefined;
+  /** This tab has shown the cluster before. */
+  readonly isReopened?: boolean;
+}
+
 export const canRedo = ({ future, lineage }: SaverState): boolean =>
   future !== undefined || lineage.undoneForks.length > 0;
 
@@ -163,14 +170,12 @@ export class ClusterSaver extends Store<SaverState> {
   begin(
     place: RunPosition,
     purpose: ClusterPurpose = 'own',
-    {
-      address,
-      attempt,
-    }: { readonly address?: string | undefined; readonly attempt?: SavedAttempt | undefined } = {},
+    { address, attempt, isReopened = false }: Beginning = {},
   ): void {
     const isFirst = this.leave();
     this.switchTo(place, place, purpose);
     this.visit.address = address;
+    this.visit.isOpenedByUrl = address !== undefined || (isFirst && !isReopened);
     this.changeDetails({ attempt });
     this.showFiles({ drafts: {} }, isFirst);
     this.saveTabNote();
@@ -186,7 +191,7 @@ export class ClusterSaver extends Store<SaverState> {
     purpose: ClusterPurpose = 'own',
   ): Promise<OpenedCluster | 'missing' | 'damaged' | 'unavailable' | 'overtaken'> {
     if (typeof target !== 'string') {
-      this.begin(target, purpose);
+      this.begin(target, purpose, { isReopened: true });
       return { place: target };
     }
 
@@ -571,7 +576,7 @@ export class ClusterSaver extends Store<SaverState> {
     if (this.place === undefined) return;
 
     const { purpose } = this.state;
-    this.dependencies.storage.write(stored.tabNote, noteOf(this.current));
+    this.dependencies.storage.write(stored.tabNote, noteOf(this.current, this.visit.isOpenedByUrl));
     this.markPlaying(this.isVisible);
 
     const named =

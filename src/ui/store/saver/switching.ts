@@ -54,9 +54,13 @@ export function wayBack(
 }
 
 /** What a reload reopens. Undefined if it may as well start over. */
-export function noteOf({ purpose, returnTo, sourceRecord, place }: Current): TabNote | undefined {
+export function noteOf(
+  { purpose, returnTo, sourceRecord, place }: Current,
+  isOpenedByUrl: boolean,
+): TabNote | undefined {
   // An untouched first visit starts over, and a lesson restores itself.
-  const needsPlace = purpose === 'practice' || (purpose === 'own' && returnTo !== undefined);
+  const needsPlace =
+    purpose === 'practice' || (purpose === 'own' && (returnTo !== undefined || !isOpenedByUrl));
   const shown =
     (purpose === 'lesson' ? undefined : sourceRecord) ?? (needsPlace ? place : undefined);
 

@@ -9,6 +9,8 @@ export interface Visit {
   details: Details;
   /** The query or fragment that opens the cluster while it has no record. */
   address: string | undefined;
+  /** Whether the page's URL leads to the cluster while it has no record. */
+  isOpenedByUrl: boolean;
   /** How many of the next inputs come from a script. */
   scriptedInputs: number;
 }
@@ -17,6 +19,7 @@ export const newVisit = (number: number): Visit => ({
   number,
   details: { name: '' },
   address: undefined,
+  isOpenedByUrl: false,
   scriptedInputs: 0,
 });
 
