@@ -5,8 +5,9 @@ import { startPage } from '#ui/app/start-page.ts';
 import { startTexts } from '#ui/i18n/i18n.ts';
 import { encodeReport } from '#ui/panels/class/report.ts';
 import { importCluster } from '#ui/panels/clusters/cluster-file.ts';
-import { sendFile } from '#ui/panels/editor/apply.ts';
-import { bringFiles } from '#ui/panels/editor/bring-files.ts';
+import { sendOpenFile } from '#ui/panels/editor/apply.ts';
+import { openFileOf } from '#ui/panels/editor/open-file.ts';
+import { startUpload } from '#ui/panels/editor/start-upload.ts';
 import * as lessons from '#ui/panels/lesson/lesson-player.ts';
 import { collectReports, clearTable, undoClearing } from '#ui/panels/class/collect.ts';
 import { backupFile } from '#ui/panels/clusters/backup-file.ts';
@@ -22,7 +23,7 @@ import { power } from '#ui/store/commands/faults.ts';
 import { stepEditor } from '#ui/store/commands/terminal-commands.ts';
 import { draftPathOf } from '#ui/store/files/draft-store.ts';
 import { saveChanged } from '#ui/store/commands/file-actions.ts';
-import { helloPath, nameOf, pathOf } from '#ui/store/files/files-store.ts';
+import { nameOf, pathOf } from '#ui/store/files/files-store.ts';
 import { isExamRunning, isInExam, savedPlace } from '#ui/store/lesson/lesson-store.ts';
 import { Page } from '#ui/store/page.ts';
 import {
@@ -39,7 +40,6 @@ import { database } from '#ui/storage/database.ts';
 import { openCluster } from '#ui/clusters/open-cluster.ts';
 import { takeSnapshot } from '#ui/clusters/snapshot.ts';
 import { switchCluster } from '#ui/clusters/switch-cluster.ts';
-import { projectOf } from '#ui/store/files/project.ts';
 import type { ClusterRow, dialogs, Driver, Files, Received, Results, Screen } from './driver.ts';
 import { Browser, origin, Tab } from './fake-browser.ts';
 import { historyOf, missingFrom } from './model.ts';
@@ -205,10 +205,7 @@ export class PageDriver implements Driver {
   }
 
   private get openPath(): string {
-    const { files, terminal } = this.page;
-    const edit = terminal.state.edits['laptop'];
-    const opened = files.tabs().filter((path) => path !== (edit && draftPathOf(edit)));
-    return opened.find((path) => path === files.state.chosen) ?? opened.at(-1) ?? helloPath;
+    return openFileOf(this.page).file.path;
   }
 
   async findMissing(markers: readonly string[]): Promise<readonly string[]> {
@@ -265,9 +262,15 @@ export class PageDriver implements Driver {
   }
 
   async apply(): Promise<void> {
-    const path = this.openPath;
-    const project = projectOf(nameOf(path), this.page.files.textsByName());
-    await this.act((page) => page.errors.catch(sendFile(page, { path, project }, 'apply')));
+    await this.act((page) => page.errors.catch(sendOpenFile(page, 'apply')));
+    await this.whenPrompted();
+  }
+
+  async applyDuringUpload(name: string, text: string): Promise<void> {
+    await this.act((page) => {
+      startUpload(page, [new File([text], name)]);
+      page.errors.catch(sendOpenFile(page, 'apply'));
+    });
     await this.whenPrompted();
   }
 
@@ -276,7 +279,7 @@ export class PageDriver implements Driver {
   }
 
   async upload(name: string, text: string, replaces: boolean): Promise<void> {
-    await this.act((page) => page.errors.catch(bringFiles(page, [new File([text], name)])));
+    await this.act((page) => startUpload(page, [new File([text], name)]));
     await this.act(({ notices }) => notices.state.question?.answer(replaces));
   }
 
@@ -413,14 +416,13 @@ export class PageDriver implements Driver {
   async leaveDuring(what: 'line' | 'upload', text: string): Promise<void> {
     await this.act((page) => {
       if (what === 'line') page.errors.catch(page.part(Fetcher).enter('laptop', text));
-      else page.errors.catch(bringFiles(page, [new File([text], 'late.yaml')]));
+      else startUpload(page, [new File([text], 'late.yaml')]);
       switchCluster(page, newRun(this.preset));
     });
     await this.whenReady();
   }
 
   async leaveBeforeVisitors(): Promise<void> {
-    const project = projectOf(nameOf(helloPath), this.page.files.textsByName());
     await this.call(async (page) => {
       // The worker's answer that the app is ready arrives just after the user has left.
       const showApps = page.apps.showApps.bind(page.apps);
@@ -434,7 +436,7 @@ export class PageDriver implements Driver {
       };
 
       const visit = page.saver.state.shown?.visit;
-      page.errors.catch(sendFile(page, { path: helloPath, project }, 'apply'));
+      page.errors.catch(sendOpenFile(page, 'apply'));
       await page.saver.waitFor(({ shown }) => shown?.visit !== visit);
     });
     await this.whenReady();

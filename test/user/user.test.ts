@@ -31,6 +31,24 @@ it('a fork that is redone after a reload leaves unsaved text where it is', () =>
     expect(Object.keys((await driver.look()).unsaved)).toEqual(['a.yaml']);
   }));
 
+it('Apply waits for an upload, and applies nothing if that brings no file', async () => {
+  const driver = await PageDriver.open('bare');
+  const applied = async () =>
+    (await driver.look()).history.flatMap(
+      (input) => /kubectl apply -f ([\w.]+)/.exec(input)?.[1] ?? [],
+    );
+
+  try {
+    await driver.applyDuringUpload('id_rsa', '-----BEGIN OPENSSH PRIVATE KEY-----\n');
+    expect(await applied()).toEqual([]);
+
+    await driver.applyDuringUpload('a.yaml', '# mine\n');
+    expect(await applied()).toEqual(['a.yaml']);
+  } finally {
+    await driver.quit();
+  }
+});
+
 it.each(seedsFrom('USER_SEEDS', 120).map((seed) => [seed, userOfSeed(seed)] as const))(
   'seed %i, the %s',
   async (seed, name) => {

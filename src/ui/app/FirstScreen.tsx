@@ -6,7 +6,7 @@ import { Button } from '../design/Button.tsx';
 import { useSay } from '../i18n/say.ts';
 import { deskLabels } from '../labels/desk.ts';
 import { useDemoPhase } from '../panels/activity/DemoNotes.tsx';
-import { applyUpload } from '../panels/editor/apply.ts';
+import { applyFileSet } from '../panels/editor/apply.ts';
 import { ApplyButton } from '../panels/editor/FileControls.tsx';
 import { useMarks } from '../panels/editor/marks-store.ts';
 import { useOpenFile } from '../panels/editor/open-file.ts';
@@ -25,10 +25,7 @@ function Slot() {
   const page = usePage();
   const say = useSay();
   const hasPromise = useDemoPhase() !== 'none';
-  const {
-    file: { path },
-    texts: fileTexts,
-  } = useOpenFile();
+  const { path } = useOpenFile().file;
   const name = path.split('/').at(-1) ?? '';
   const { unappliedFiles } = useMarks(path);
 
@@ -41,7 +38,7 @@ function Slot() {
         {unappliedFiles ? (
           <Button
             kind="primary"
-            onClick={() => page.errors.catch(applyUpload(page, path, fileTexts))}
+            onClick={() => page.errors.catch(applyFileSet(page))}
             data-choice="apply-first"
           >
             {say(deskLabels['files.applyAll']({ files: unappliedFiles }))}

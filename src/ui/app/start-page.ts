@@ -3,6 +3,7 @@
 import { say } from '../i18n/say.ts';
 import { shop, startsEmpty } from '../clusters/first-visit.ts';
 import { importCluster } from '../panels/clusters/cluster-file.ts';
+import { startUpload } from '../panels/editor/start-upload.ts';
 import { linkedRun, openingRun } from '../clusters/opening.ts';
 import { OfflineCopy } from '../store/offline.ts';
 import { pauseWhenUnattended, restDotsWhenUntouched } from '../store/commands/unattended.ts';
@@ -283,11 +284,7 @@ function openDroppedFiles(page: Page): void {
     const entries = [...(event.dataTransfer?.items ?? [])].flatMap(
       (item) => item.webkitGetAsEntry() ?? [],
     );
-    page.errors.catch(
-      import('../panels/editor/bring-files.ts').then(({ bringEntries, bringFiles }) =>
-        entries.length > 0 ? bringEntries(page, entries) : bringFiles(page, dropped),
-      ),
-    );
+    startUpload(page, dropped, entries);
   });
 }
 

@@ -6,7 +6,7 @@ import { useSay } from '../../i18n/say.ts';
 import { useStoreState } from '../../store/base/store.ts';
 import { byName, nameOf } from '../../store/files/files-store.ts';
 import { usePage } from '../../store/hooks/use-page.ts';
-import { applyAll } from './apply.ts';
+import { applyFileSet } from './apply.ts';
 import { fileSetOf } from './file-set.ts';
 import { MarksStore, noMarks } from './marks-store.ts';
 import { useFoundMarks } from './notes.ts';
@@ -45,7 +45,7 @@ export default function Annotator({ file, texts }: Props) {
     <div className={css.foot}>
       <Button
         kind={awaitsApplyAll ? 'primary' : 'plain'}
-        onClick={() => page.errors.catch(applyAll(page, fileSet))}
+        onClick={() => page.errors.catch(applyFileSet(page))}
         data-apply-all
       >
         {say(deskLabels['files.applyAll']({ files }))}

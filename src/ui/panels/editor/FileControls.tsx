@@ -10,9 +10,10 @@ import { saveChanged } from '../../store/commands/file-actions.ts';
 import { nameOf } from '../../store/files/files-store.ts';
 import type { Page } from '../../store/page.ts';
 import { useFiles, useLesson, usePage, useView } from '../../store/hooks/use-page.ts';
-import { sendFile } from './apply.ts';
+import { sendOpenFile } from './apply.ts';
 import { useMarks } from './marks-store.ts';
 import { useOpenFile, type OpenFile } from './open-file.ts';
+import { UploadStore } from './upload-store.ts';
 import { ExamplesMenu } from './ExamplesMenu.tsx';
 import { deskLabels } from '../../labels/desk.ts';
 import { panelsLabels } from '../../labels/panels.ts';
@@ -80,7 +81,7 @@ function fileItems(page: Page, file: OpenFile, opened: readonly string[]): MenuI
     project !== undefined && {
       group,
       label: say(texts.diff()),
-      run: () => page.errors.catch(sendFile(page, file, 'diff')),
+      run: () => page.errors.catch(sendOpenFile(page, 'diff')),
     },
     { group, label: say(deskLabels['files.download']()), items: downloadItems(page, path) },
     opened.includes(path) && {
@@ -128,14 +129,16 @@ interface ApplyProps {
 export function ApplyButton({ kind, choice = 'apply', children }: ApplyProps) {
   const page = usePage();
   const { file } = useOpenFile();
-  // The worker may still be starting. The command waits for it, and the button shows that.
+  // The command waits for an upload and for the worker's start, and the button shows that.
   const [isWaiting, setWaiting] = useState(false);
   const apply = () => {
     if (isWaiting) return;
 
     setWaiting(true);
-    page.errors.catch(sendFile(page, file, 'apply'));
-    page.errors.catch(page.session.flush().finally(() => setWaiting(false)));
+    page.errors.catch(sendOpenFile(page, 'apply'));
+
+    const waits = Promise.all([page.part(UploadStore).pending, page.session.flush()]);
+    page.errors.catch(waits.finally(() => setWaiting(false)));
   };
 
   return (

@@ -9,7 +9,7 @@ import { useSay } from '../../i18n/say.ts';
 import { useSize } from '../../design/use-size.ts';
 import { saveChanged } from '../../store/commands/file-actions.ts';
 import { useFiles, usePage } from '../../store/hooks/use-page.ts';
-import { sendFile } from './apply.ts';
+import { sendOpenFile } from './apply.ts';
 import { Insertions } from './insertions.ts';
 import { changeTo, fixIt, useMarks, withFix, type Note } from './marks-store.ts';
 import type { OpenFile } from './open-file.ts';
@@ -101,7 +101,7 @@ export function FileEditor({ file }: { readonly file: OpenFile }) {
     inline,
     label: say(panelsLabels['editor.label']()),
     save: () => page.errors.catch(saveChanged(page, [path])),
-    apply: () => page.errors.catch(sendFile(page, file, 'apply')),
+    apply: () => page.errors.catch(sendOpenFile(page, 'apply')),
   };
   const plain = isLong ? (
     <Part name="editor">

@@ -6,6 +6,7 @@ import type { Page } from '../../store/page.ts';
 import { useFiles, usePage } from '../../store/hooks/use-page.ts';
 import { FileEditor } from './FileEditor.tsx';
 import { useOpenFile } from './open-file.ts';
+import { startUpload } from './start-upload.ts';
 import css from './editor.module.css';
 
 const Annotator = lazy(() => import('./Annotator.tsx'));
@@ -14,8 +15,7 @@ const FileList = lazy(() =>
 );
 
 function onChosen(page: Page, { target }: ChangeEvent<HTMLInputElement>): void {
-  const files = [...(target.files ?? [])];
-  page.errors.catch(import('./bring-files.ts').then(({ bringFiles }) => bringFiles(page, files)));
+  startUpload(page, [...(target.files ?? [])]);
   // The same file may be chosen again.
   target.value = '';
 }

@@ -19,7 +19,7 @@ import { saveChanged } from '../../store/commands/file-actions.ts';
 import type { Page } from '../../store/page.ts';
 import { showResult } from '../../store/commands/show-panel.ts';
 import type { Accepted } from '../../store/connection/session-client.ts';
-import type { OpenFile } from './open-file.ts';
+import { openFileOf, type OpenFile } from './open-file.ts';
 import type { Part } from './parts.ts';
 import { UploadStore } from './upload-store.ts';
 
@@ -45,13 +45,23 @@ function textsOf(page: Page, { name, kind }: Project): readonly string[] {
 
 type Verb = 'apply' | 'diff';
 
-/** Applies or diffs the file's project, after asking which one is meant if that isn't clear. */
-export async function sendFile(
-  page: Page,
-  { path, project }: Pick<OpenFile, 'path' | 'project'>,
-  how: Verb,
-): Promise<void> {
+/**
+ * During an upload, the user means its files, so `send` waits for them. If it brings none, nothing
+ * is sent.
+ */
+async function afterUploads(page: Page, send: (page: Page) => Promise<void>): Promise<void> {
   page = page.forThisCluster();
+
+  const uploads = page.part(UploadStore);
+  while (uploads.pending !== undefined) if (!(await uploads.pending) || page.hasLeft) return;
+  await send(page);
+}
+
+/** Applies or diffs the open file's project, after asking which one is meant if that isn't clear. */
+export const sendOpenFile = (page: Page, how: Verb): Promise<void> =>
+  afterUploads(page, (here) => sendFile(here, openFileOf(here).file, how));
+
+async function sendFile(page: Page, { path, project }: OpenFile, how: Verb): Promise<void> {
   if (project === undefined) return;
   // A lesson says what to apply.
   if (project.kind === 'manifest' || page.lesson.state.phase !== 'list')
@@ -131,9 +141,7 @@ async function sendProject(page: Page, path: string, project: Project, how: Verb
 }
 
 /** Saves and applies several manifests. */
-export async function applyAll(page: Page, all: Files): Promise<void> {
-  page = page.forThisCluster();
-
+async function applyAll(page: Page, all: Files): Promise<void> {
   const [{ commandForAll }, { withoutConflicts }] = await Promise.all([
     import('./file-set.ts'),
     import('./questions.ts'),
@@ -191,10 +199,13 @@ async function finish(page: Page, accepted: Accepted, line: string, waitsForVerd
   await addUsualAddOns(page, accepted.event, line);
 }
 
-/** Apply all, for the upload that the file at `path` came in. `texts` has every file, by its absolute path. */
-export async function applyUpload(page: Page, path: string, texts: Files): Promise<void> {
-  page = page.forThisCluster();
-
-  const { fileSetOf } = await import('./file-set.ts');
-  await applyAll(page, fileSetOf(nameOf(path), byName(texts), page.part(UploadStore).state.names));
-}
+/** Apply all: the open file, with the manifests that belong with it. */
+export const applyFileSet = (page: Page): Promise<void> =>
+  afterUploads(page, async (here) => {
+    const { file, texts } = openFileOf(here);
+    const { fileSetOf } = await import('./file-set.ts');
+    const all = fileSetOf(nameOf(file.path), byName(texts), here.part(UploadStore).state.names);
+    // An upload may have opened a chart, or a file on its own.
+    const isSet = file.project?.kind === 'manifest' && Object.keys(all).length > 1;
+    await (isSet ? applyAll(here, all) : sendFile(here, file, 'apply'));
+  });

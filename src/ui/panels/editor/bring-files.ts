@@ -28,11 +28,11 @@ const incoming = (file: File, name = file.webkitRelativePath || file.name): Inco
 });
 
 /** Imports files that were chosen in the browser's file picker, or dropped without a folder. */
-export const bringFiles = (page: Page, chosen: readonly File[]): Promise<void> =>
+export const bringFiles = (page: Page, chosen: readonly File[]): Promise<boolean> =>
   bring(page, async () => chosen.map((file) => incoming(file)));
 
 /** Imports files and folders that were dropped on the page. */
-export const bringEntries = (page: Page, entries: readonly FileSystemEntry[]): Promise<void> =>
+export const bringEntries = (page: Page, entries: readonly FileSystemEntry[]): Promise<boolean> =>
   bring(page, () => walk(entries, []));
 
 /** Reads dropped files without saving them. */
@@ -84,7 +84,8 @@ async function entriesOf(folder: FileSystemDirectoryEntry): Promise<readonly Fil
 /** Fewer files are read before anyone could look. */
 const manyFiles = 100;
 
-async function bring(page: Page, list: () => Promise<readonly Incoming[]>): Promise<void> {
+/** Resolves to whether it has saved any file. */
+async function bring(page: Page, list: () => Promise<readonly Incoming[]>): Promise<boolean> {
   page = page.forThisCluster();
 
   const showProgress = (done: number, count: number) => {
@@ -96,7 +97,7 @@ async function bring(page: Page, list: () => Promise<readonly Incoming[]>): Prom
     const received = await readIncoming(await list(), showProgress).finally(() =>
       page.notices.dismissNews(),
     );
-    await save(page, received);
+    return await save(page, received);
   } catch (error) {
     const megabytes = limits.allBytes / 2 ** 20;
     page.notices.showProblem(
@@ -107,12 +108,16 @@ async function bring(page: Page, list: () => Promise<readonly Incoming[]>): Prom
         }),
       ),
     );
+    return false;
   }
 }
 
-async function save(page: Page, received: Received): Promise<void> {
+async function save(page: Page, received: Received): Promise<boolean> {
   await page.files.refresh();
-  if (page.hasLeft) return page.notices.showProblem(say(deskLabels['bring.left']()));
+  if (page.hasLeft) {
+    page.notices.showProblem(say(deskLabels['bring.left']()));
+    return false;
+  }
 
   // A private file that the user has included before is kept up to date.
   const included = received.withheld.filter(({ name }) => pathOf(name) in page.files.state.saved);
@@ -131,7 +136,7 @@ async function save(page: Page, received: Received): Promise<void> {
 
   const { files: taken, removes } = await askToReplace(page, { files, leftOut });
   const upload = { isUpload: true, ...definedFields({ removes: nonEmpty(removes) }) } as const;
-  if (taken.length === 0 || (await saveFiles(page, taken, upload)) === undefined) return;
+  if (taken.length === 0 || (await saveFiles(page, taken, upload)) === undefined) return false;
   for (const { name } of taken) page.drafts.discard(pathOf(name));
   await page.files.refresh();
 
@@ -144,6 +149,7 @@ async function save(page: Page, received: Received): Promise<void> {
 
   page.view.report({ type: 'fileOpened' });
   page.notices.showNews(say(deskLabels['bring.done']({ count: taken.length })));
+  return true;
 }
 
 function fileToOpen(files: readonly HomeFile[]): string | undefined {

@@ -1,7 +1,16 @@
 // The file that the editor shows.
-import { draftPathOf } from '../../store/files/draft-store.ts';
-import { byName, helloPath, nameOf, tabsOf, textsOf } from '../../store/files/files-store.ts';
+import { draftPathOf, type Drafts } from '../../store/files/draft-store.ts';
+import {
+  byName,
+  helloPath,
+  nameOf,
+  tabsOf,
+  textsOf,
+  type FilesState,
+} from '../../store/files/files-store.ts';
 import { useDrafts, useFiles, useTerminal } from '../../store/hooks/use-page.ts';
+import type { TerminalState } from '../../store/mirror/terminal-store.ts';
+import type { Page } from '../../store/page.ts';
 import { projectOf, type Project } from '../../store/files/project.ts';
 
 export interface OpenFile {
@@ -15,14 +24,22 @@ export interface OpenFile {
 }
 
 /** Also returns the paths of all open files, and every file's text by its path. */
-export function useOpenFile() {
-  const state = useFiles((all) => all);
-  // What is open in vi or nano belongs to the terminal.
-  const inTerminal = Object.values(useTerminal(({ edits }) => edits)).map(
-    (edit) => edit && draftPathOf(edit),
+export const useOpenFile = () =>
+  findOpenFile(
+    useFiles((all) => all),
+    useDrafts(),
+    useTerminal(({ edits }) => edits),
   );
+
+/** The same, outside a component. */
+export const openFileOf = ({ files, drafts, terminal }: Page) =>
+  findOpenFile(files.state, drafts.state, terminal.state.edits);
+
+function findOpenFile(state: FilesState, drafts: Drafts, edits: TerminalState['edits']) {
+  // What is open in vi or nano belongs to the terminal.
+  const inTerminal = Object.values(edits).map((edit) => edit && draftPathOf(edit));
   const unsaved = Object.fromEntries(
-    Object.entries(useDrafts()).filter(([path]) => !inTerminal.includes(path)),
+    Object.entries(drafts).filter(([path]) => !inTerminal.includes(path)),
   );
 
   const texts = textsOf(state, unsaved);

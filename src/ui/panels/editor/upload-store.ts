@@ -15,8 +15,21 @@ interface UploadState {
 
 /** `page.part(UploadStore)`. */
 export class UploadStore extends Store<UploadState> {
+  /** Set while uploads are under way. Resolves to whether they have saved any file. */
+  public pending: Promise<boolean> | undefined;
+
   constructor() {
     super({ names: [], isNew: false, guessed: undefined, withheld: [] });
+  }
+
+  /** `upload` resolves to whether it has saved any file. */
+  noteStarted(upload: Promise<boolean>): void {
+    const all = Promise.all([this.pending, upload.catch(() => false)]).then((results) => {
+      if (this.pending === all) this.pending = undefined;
+      return results.includes(true);
+    });
+
+    this.pending = all;
   }
 
   noteUpload({ names, guessed, withheld }: Omit<UploadState, 'isNew'>): void {
