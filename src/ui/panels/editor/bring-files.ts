@@ -97,6 +97,7 @@ async function bring(page: Page, list: () => Promise<readonly Incoming[]>): Prom
     const received = await readIncoming(await list(), showProgress).finally(() =>
       page.notices.dismissNews(),
     );
+
     return await save(page, received);
   } catch (error) {
     const megabytes = limits.allBytes / 2 ** 20;
@@ -108,6 +109,7 @@ async function bring(page: Page, list: () => Promise<readonly Incoming[]>): Prom
         }),
       ),
     );
+
     return false;
   }
 }
