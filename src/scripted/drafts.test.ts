@@ -187,10 +187,11 @@ function expectNumbers(recording: Recording): void {
   const key = still?.frames[0]?.staging.notes.map((_, at) => at + 1);
   const played = recording.stops.filter(({ isCut }) => !isCut);
   const last = played.findLastIndex((stop) => stop.key?.startsWith('chapter-'));
+  const number = played[0]?.key === 'before' ? last : last + 1;
 
   for (const width of [680, 340]) {
     expect(still && numbersAt(still, 0, width)).toEqual(key);
-    if (last >= 0) expect(numbersAt(recording, played[last]?.last ?? 0, width)).toEqual([last + 1]);
+    if (last >= 0) expect(numbersAt(recording, played[last]?.last ?? 0, width)).toEqual([number]);
   }
 }
 

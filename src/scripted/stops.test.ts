@@ -79,6 +79,21 @@ test("a still numbers the actors of the stops that aren't cut, above the outcome
   expect(numberedStill(play(`${all}, cut: [result]`))?.frames[0]?.caption).toBe('');
 });
 
+test.each([
+  [all, [0, 1, 2, 3, 4]],
+  [`${all}, cut: [before]`, [1, 2, 3, 4]],
+  [`${all}, cut: [chapter-scheduler]`, [0, 1, 2, 3]],
+])("a still's numbers are its stops': %s", (fields, numbers) => {
+  const recording = play(fields);
+  const stops = playedStops(recording);
+  const notes = numberedStill(recording)?.frames[0]?.staging.notes ?? [];
+
+  expect(stops.map(({ number }) => number)).toEqual(numbers);
+  expect(notes.length).toBeGreaterThan(1);
+  for (const [at, { text }] of notes.entries())
+    expect(stops.find(({ caption }) => caption === text)?.number).toBe(at + 1);
+});
+
 test("a still isn't numbered if the author has notes, or only one actor is left", () => {
   expect(numberedStill(play(all, [{ text: 'Mine', targets: [] }]))).toBeUndefined();
   expect(numberedStill(play(`${all}, cut: [chapter-scheduler, chapter-kubelet]`))).toBeUndefined();

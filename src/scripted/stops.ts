@@ -229,11 +229,20 @@ function maskWords(frames: readonly RecordedFrame[], { secretValues }: Footage) 
   }));
 }
 
+/** An opening stop that only sets the scene is number 0, because the still's numbers begin after it. */
+export function firstStopNumber({ stops }: Pick<Recording, 'stops'>): 0 | 1 {
+  const opening = stops.find(({ isCut }) => !isCut);
+  const isAction = opening?.key === 'action' && opening.segments[0]?.leg === undefined;
+  return opening?.key === 'before' || isAction ? 0 : 1;
+}
+
 /** The stops that Back and Next go through, in every form of the figure. They cover all frames. */
 export function playedStops({ stops, frames, secretValues }: Recording) {
   const mask = new Mask(secretValues);
   const kept = stops.filter(({ isCut }) => !isCut);
+  const firstNumber = firstStopNumber({ stops });
   return (kept.length > 0 ? kept : [{ first: 0, caption: '' }]).map(({ first, caption }, at) => ({
+    number: firstNumber + at,
     caption: mask.apply(caption),
     first,
     last: (kept[at + 1]?.first ?? frames.length) - 1,

@@ -21,12 +21,14 @@ export function StopControls({ projector, isStill = false, children }: StopContr
   const isPlaying = useStoreState(projector, (state) => state.isPlaying);
   const stop = useStoreState(projector, () => projector.stop);
   const all = projector.stops.length;
+  const numberAt = (index: number) => projector.stops[index]?.number ?? 0;
+  const place = texts.place({ step: numberAt(stop), all: numberAt(all - 1) });
   const move = (by: number) => projector.goToStop(stop + by, isStill || prefersReducedMotion());
   const Icon = isPlaying ? Pause : Play;
 
   return (
     <div className={css.player} data-repeats>
-      {all > 1 && <span data-place>{say(texts.place({ step: stop + 1, all }))}</span>}
+      {all > 1 && <span data-place>{say(place)}</span>}
       {all > 1 && (
         <IconButton label={say(texts.back())} aria-disabled={stop === 0} onClick={() => move(-1)}>
           <ChevronLeft size={18} />

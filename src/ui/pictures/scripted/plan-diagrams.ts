@@ -1,7 +1,7 @@
 // Chooses the map's arrows for each frame of a figure. They build up from stop to stop, and a step's
 // result has them all, each with the number of its stop.
 import type { RecordedFrame, Recording, Segment } from '#scripted/script.ts';
-import { chapterOfStop } from '#scripted/stops.ts';
+import { chapterOfStop, firstStopNumber } from '#scripted/stops.ts';
 import { atMoment, noDiagram, type Diagram, type LitChapter } from '../map/arrows/diagram.ts';
 
 const numberedAs = (number: number, chapter: Segment['chapter']): LitChapter => ({
@@ -37,7 +37,8 @@ export function planDiagrams({ frames, stops, isNumbered }: Recording): readonly
     );
 
   const played = stops.filter(({ isCut }) => !isCut);
-  const told = played.map((stop, at) => numberedAs(at + 1, chapterOfStop(stop)));
+  const firstNumber = firstStopNumber({ stops });
+  const told = played.map((stop, at) => numberedAs(firstNumber + at, chapterOfStop(stop)));
   let last: { readonly inputs: readonly unknown[]; readonly diagram: Diagram } | undefined;
 
   return frames.map((frame, index) => {

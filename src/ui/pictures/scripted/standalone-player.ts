@@ -9,6 +9,7 @@ export function runPlayer(lastMs: number, playsByItself: boolean): void {
     toMs: Number(each.getAttribute('data-to')),
     caption: each.textContent,
   }));
+  const firstNumber = (find('stops') as HTMLOListElement).start;
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   let shownMs = 0;
   let stopIndex = -1;
@@ -20,7 +21,7 @@ export function runPlayer(lastMs: number, playsByItself: boolean): void {
     if (index === stopIndex) return;
 
     stopIndex = index;
-    find('place').textContent = `${index + 1} / ${stops.length}`;
+    find('place').textContent = `${firstNumber + index} / ${firstNumber + stops.length - 1}`;
     find('caption').textContent = stops[index]?.caption ?? '';
     find('back').setAttribute('aria-disabled', String(index === 0));
     find('next').setAttribute('aria-disabled', String(index === stops.length - 1));

@@ -54,7 +54,7 @@ function listStops({ stops }: Standalone): string {
       `<li data-stop data-from="${first * frameMs}" data-to="${last * frameMs}">${escapeXml(caption)}</li>`,
   );
 
-  return `<ol id="stops" hidden>${items.join('')}</ol>`;
+  return `<ol id="stops" start="${stops[0]?.number ?? 1}" hidden>${items.join('')}</ol>`;
 }
 
 function controlsOf({ language, hasButtons }: Standalone): string {
