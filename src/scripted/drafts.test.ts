@@ -195,6 +195,18 @@ function expectNumbers(recording: Recording): void {
   }
 }
 
+/** The workers that have no wire to the control plane above them. */
+function floatingWorkers(recording: Recording): readonly string[] {
+  const { tiles, columns, edges } = (planMap(recording, 680).shots.at(-1) as MapShot).layout;
+  if (!tiles.some(({ program }) => program === 'kube-apiserver')) return [];
+
+  return columns
+    .filter(
+      (column) => !edges.some(({ from, to }) => (from.box === column) !== (to.box === column)),
+    )
+    .flatMap(({ machines }) => machines);
+}
+
 async function expectTrue(name: string, draft: Awaited<ReturnType<typeof draftRun>>) {
   const { outline, markup, recording } = draft;
   const { frames, warnings } = recording;
@@ -245,6 +257,7 @@ test.each<[string, readonly Command[], number?]>([
     });
     await expectTrue(name, draft);
     expectNumbers(draft.recording);
+    expect(floatingWorkers(draft.recording)).toEqual([]);
     if (commands.length > 1) return;
 
     // After a lost worker, the replacements' creation and placement are two stops on top of that.

@@ -360,8 +360,11 @@ function directionOf(
     actors,
     partsOnPath(shown.requests),
   ].flat();
-  // The box's wires end at the nodes' components, so nodes without one would float.
-  const floats = parts.includes(oneBoxName) && names.length > 0 && !parts.includes('kube-proxy');
+  // The control plane's wires end at the nodes' components, so nodes without one would float.
+  const floats =
+    [oneBoxName, 'control-plane'].some((name) => parts.includes(name)) &&
+    (names.length > 0 || parts.includes('workers')) &&
+    !parts.includes('kube-proxy');
   const open = drawn.filter(({ id }) => isOpen(id) || needsOpenRow(id, shown));
 
   return {
