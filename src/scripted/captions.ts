@@ -1,6 +1,6 @@
 // Puts a figure's captions together from what the page says: its chapters and its outcome.
 import { formatText } from '#text/formats.ts';
-import type { Sentence } from '#text/text.ts';
+import { defineTexts, type Sentence } from '#text/text.ts';
 import { factsOfRecords } from '#scene/model/facts/facts.ts';
 import { describeWorkloads } from '#scene/model/facts/workload.ts';
 import type { SceneRecord } from '#scene/record/records.ts';
@@ -9,6 +9,11 @@ import type { Chapter } from '#scene/tell/story/chapters.ts';
 import type { Outcome } from '#session/protocol.ts';
 import { limits, type Script } from './script.ts';
 import { workloadsIn } from './situations.ts';
+
+const texts = defineTexts('figureCaption', {
+  filtering:
+    'The scheduler checks {{workers, worker|workers}} and {{masters, control plane node|control plane nodes}}, and finds that {{feasible}} can run {{pod}}.',
+});
 
 /** The sentences of one caption, the most important first. */
 export type Caption = readonly (Sentence | undefined)[];
@@ -40,8 +45,24 @@ function withoutNesting(sentence: Sentence): Sentence {
   return setting ? { ...sentence, params: { ...sentence.params, setting } } : sentence;
 }
 
-export const describeChapter = ({ sentence, settings }: Chapter): Caption => [
-  sentence,
+/** The scheduler's count of nodes includes the masters, which a figure doesn't draw among them. */
+function namingMasters(sentence: Sentence, records: Records): Sentence {
+  if (sentence.topic !== 'filtering') return sentence;
+
+  const { pod = '', feasible = 0, total } = sentence.params;
+  const nodes = records.flatMap((each) => (each.table === 'node' ? each.name : []));
+  const { length: masters } = records.filter(
+    (each) => each.table === 'machine' && each.role === 'master' && nodes.includes(each.name),
+  );
+  const workers = nodes.length - masters;
+
+  return total === nodes.length && masters > 0 && workers > 0
+    ? texts.filtering({ pod, feasible, workers, masters })
+    : sentence;
+}
+
+export const describeChapter = ({ sentence, settings }: Chapter, records: Records): Caption => [
+  namingMasters(sentence, records),
   ...settings.map((each) => withoutNesting(each.sentence)),
 ];
 

@@ -608,7 +608,7 @@ class Recorder {
       );
 
     const chapter = motion?.chapters.at(-1);
-    return chapter && formatCaption(describeChapter(chapter), script);
+    return chapter && formatCaption(describeChapter(chapter, cluster.records()), script);
   }
 
   private captionOf({ say, action, input }: Step): string {

@@ -186,7 +186,7 @@ export class StepSegments {
             : sceneMs > chapter.atMs,
         );
 
-        return { root, chapter, from, caption: describeChapter(chapter) };
+        return { root, chapter, from, caption: describeChapter(chapter, this.cluster.records()) };
       })
       .filter(({ from }) => from > 0)
       .sort((a, b) => a.from - b.from);

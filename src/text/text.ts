@@ -43,8 +43,8 @@ export interface Sentence {
   readonly key: string;
   readonly params: Readonly<Record<string, string | number>>;
   readonly text: Text;
-  /** What it tells, for a figure, whose captions speak only of the pods that it draws. */
-  readonly topic?: 'pod-count' | 'deletion' | 'node';
+  /** What it tells, for a figure, whose captions must agree with what it draws. */
+  readonly topic?: 'pod-count' | 'filtering' | 'deletion' | 'node';
 }
 
 type NameOf<Placeholder> = Placeholder extends `${infer Name},${string}` ? Name : Placeholder;

@@ -128,7 +128,7 @@ function describeFilters(decision: Effect<'scheduler.decided'>, story: StoryCont
     isRoutine: filter === undefined,
     sentence: filter?.taint
       ? texts.untolerated({ pod, nodes: filter.nodes, taint: filter.taint })
-      : texts.filters({ pod, feasible, total: feasible + refusedCount }),
+      : { ...texts.filters({ pod, feasible, total: feasible + refusedCount }), topic: 'filtering' },
     settings,
     about: filter && !filter.taint ? aboutRefused(filter) : texts.aboutFilter(),
     closeUp: { name: 'choice', isFiltering: true },
