@@ -1,9 +1,15 @@
 // Runs the simulated user on a `Page` with a real session. README.md says how to read a failure.
 import * as fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { encodeLink } from '#session/links/encode-link.ts';
+import { newRun } from '#session/run/opening.ts';
 import { seedsFrom } from '#test/testing/seeds.ts';
+import { startPage } from '#ui/app/start-page.ts';
+import { startTexts } from '#ui/i18n/i18n.ts';
+import { Page } from '#ui/store/page.ts';
 import { commandsOf, playSequence } from './commands.ts';
 import type { Driver } from './driver.ts';
+import { Browser, Tab } from './fake-browser.ts';
 import { Model } from './model.ts';
 import { PageDriver } from './page-driver.ts';
 import { otherSequences, workspaceSequences } from './sequences.ts';
@@ -46,6 +52,23 @@ it('Apply waits for an upload, and applies nothing if that brings no file', asyn
     expect(await applied()).toEqual(['a.yaml']);
   } finally {
     await driver.quit();
+  }
+});
+
+it("a link's worker starts at once, even without a core to spare", async () => {
+  const browser = await Browser.launch();
+  const tab = new Tab(browser.profile, `#run=${encodeLink({ run: newRun('bare') })}`);
+  const openPort = vi.fn(() => tab.openPort());
+  const started = tab.run(() =>
+    startPage(new Page({ href: tab.url.href, openPort }), startTexts('en')),
+  );
+
+  try {
+    expect(openPort).toHaveBeenCalledOnce();
+  } finally {
+    await started;
+    tab.close();
+    await browser.quit();
   }
 });
 

@@ -156,11 +156,10 @@ async function openFirstCluster(
 ): Promise<void> {
   // A link that can't be opened gets a notice, which needs the translations.
   const opening = texts.then(() => openingRun(page));
-  // A first visit shows the recorded cluster, and a link its outline. The worker waits for that paint only
-  // if it would compete with it for a core. On a slow connection it wouldn't, because it's still downloading.
+  // A first visit shows the recorded cluster. The worker waits for that paint only if it would
+  // compete with it for a core. On a slow connection it wouldn't, because it's still downloading.
   const isFirstVisit = !page.address.namesCluster && !hasWorkToRestore(page);
-  const hasPicture = isFirstVisit || page.address.hash.startsWith('#run=');
-  const waitsForPaint = hasPicture && !hasCoreToSpare() && !isConnectionSlow();
+  const waitsForPaint = isFirstVisit && !hasCoreToSpare() && !isConnectionSlow();
   // A lesson's outline needs its files, which the worker's download would hold up.
   const lesson = page.address.namesLesson ? preloadLesson(page, texts) : undefined;
   try {
