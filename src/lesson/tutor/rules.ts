@@ -463,11 +463,12 @@ function hasTried(evidence: Evidence): boolean {
 }
 
 /** `isReading` can't know every way to read, such as a loop. The rehearsal shows what changed. */
-function isInvestigating({ isUnaided, review, progress }: Evidence): boolean {
+function isInvestigating({ isUnaided, wanted, review, progress }: Evidence): boolean {
+  const invitesReading = isUnaided || wanted.some(isReading);
   const staysInApi = ({ command, exitCode }: LearnerCommand) =>
     command.do === 'run' && exitCode === 0 && !/\b(ssh|docker|exec|apply) /.test(command.line);
 
-  return isUnaided && review.changes?.length === 0 && progress.deviations.every(staysInApi);
+  return invitesReading && review.changes?.length === 0 && progress.deviations.every(staysInApi);
 }
 
 /** Reading and preparing files don't count, since each approach needs a different amount of that. */

@@ -66,6 +66,15 @@ it('gives nothing away to a learner who reads in a loop', () => {
   expect(learner.machine.state.advice.remark).toBeUndefined();
 });
 
+it('does not take such a loop for the fix, in a guided step that reads first', () => {
+  const learner = open('debugging', 'logs');
+  learner.type('for app in web api; do kubectl logs deploy/$app; done');
+  learner.pass(3000);
+  expect(learner.machine.state.advice.remark).toBeUndefined();
+  learner.type('kubectl set env deployment api DB_NAME=db');
+  expect(learner.machine.state.advice.remark).toBeDefined();
+});
+
 it('does not take a number that is only passed, and has rehearsed the solution ahead', () => {
   const learner = open('declare', 'more');
   const { machine } = learner;
