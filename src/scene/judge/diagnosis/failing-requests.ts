@@ -16,7 +16,8 @@ import {
   describeStop,
   findBlockage,
 } from '../../model/abilities/serving.ts';
-import { isInTheWay, recentStops } from '../../model/abilities/serving.ts';
+import { isInTheWay, recentStops, type Blockage } from '../../model/abilities/serving.ts';
+import { isPowerOff, type Outage } from '../../model/infrastructure.ts';
 import type { LostRequests, Stop } from '../../model/observed.ts';
 import { describeFailingRequests, pathOf, requestsFail } from './cluster-rules/requests-fail.ts';
 import { terrariumBug } from './cluster-rules/terrarium-bug.ts';
@@ -40,6 +41,8 @@ export interface FailingApp {
   readonly problem: Problem;
   /** "All web requests fail: Service cart has no endpoints". It has no trailing period. */
   readonly sentence: Sentence;
+  /** Set if the sentence names these outages instead of the problem's headline. */
+  readonly outages?: readonly Outage[] | undefined;
 }
 
 /** Causes are compared over this long, so that two of similar size don't take turns every second. */
@@ -169,6 +172,12 @@ function findMainCause(app: Application, problems: readonly Problem[], visited: 
   return main ?? { stop: undefined, problem: onPath };
 }
 
+/** A blockage's clause names all of its machines without power, or else its first outage. */
+function outagesNamedBy({ causes }: Blockage): readonly Outage[] {
+  const outages = causes.flatMap(({ outage }) => outage ?? []);
+  return outages.some(isPowerOff) ? outages.filter(isPowerOff) : outages.slice(0, 1);
+}
+
 function explainFailures(
   app: Application,
   problems: readonly Problem[],
@@ -187,11 +196,12 @@ function explainFailures(
     joinSentences([failures, guess ? joinSentences([reason, guess], ', ') : reason], ': ');
   const stops = recentStops(app, target);
   const place = describeDeletedEntrance(app, visited) ?? (stop && describeStop(stop, stops));
-  const blockage = stop && findBlockage(app, stop, stops)?.clause;
+  const blockage = stop && findBlockage(app, stop, stops);
   if (problem !== undefined) {
     // The control plane is on no request's way, even if the same outage has stopped both.
-    const reason = blockage ?? (isOfApi(problem) ? place : problem.headline);
-    return { problem, sentence: reason ? because(reason) : failures };
+    const reason = blockage?.clause ?? (isOfApi(problem) ? place : problem.headline);
+    const outages = blockage && outagesNamedBy(blockage);
+    return { problem, sentence: reason ? because(reason) : failures, outages };
   }
 
   // No problem explains the place, so the place is the problem.
@@ -202,7 +212,7 @@ function explainFailures(
   if (causes.every(({ level }) => level === 'note') && !listed)
     if (stop && workloadsAt(app, stop).some(isStarting)) return undefined;
 
-  const reason = blockage ?? place;
+  const reason = blockage?.clause ?? place;
   return {
     problem: listed ?? {
       ...problemOf(app, requestsFail, describeFailingRequests(app, target)),

@@ -6,6 +6,7 @@ import type { Command } from '#actions/command.ts';
 import type { PresetName } from '#actions/run.ts';
 import { createRandom } from '#kernel/random.ts';
 import type { Workbench } from '../../draw/apps/testing/workbench.ts';
+import { parseAction } from '../../tell/story/testing/play.ts';
 import { say } from '../../tell/story/testing/words.ts';
 import { findDisagreements } from './testing/disagreements.ts';
 import { visitedCluster } from './testing/visited-cluster.ts';
@@ -92,6 +93,22 @@ it.each(seeds)('the health line of seed %i is true', (seed) => {
 
   const isOut = bench.live.world.faults.size > 0 || bench.live.world.machines.some(({ on }) => !on);
   if (isOut) expect(first?.state, about).not.toBe('well');
+});
+
+it('counts a lost node that the line about failing requests leaves out', () => {
+  const bench = visitedCluster('default');
+  bench.live.perform(parseAction('cut w3-k8s'));
+  bench.live.perform(parseAction('off w2-k8s'));
+  bench.wait(10);
+
+  const apps = bench.apps();
+  const { line, otherProblems } = apps.health;
+  expect(line.map((each) => say('en', each)).join()).toMatch(/fail: w\d is [a-z ]+$/);
+  expect([otherProblems, findDisagreements(apps)]).toEqual([1, []]);
+  for (const wrong of [0, 2])
+    expect(
+      findDisagreements({ ...apps, health: { ...apps.health, otherProblems: wrong } }),
+    ).toEqual(["the line doesn't report node-lost"]);
 });
 
 it('has compared most claims', () => {

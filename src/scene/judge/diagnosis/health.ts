@@ -240,6 +240,19 @@ function describeCalm(
 }
 
 /**
+ * Problems can share a headline, such as one that names every lost node. A line about failing
+ * requests may name only the node at which they stop.
+ */
+function countUnnamed(problems: readonly Problem[], first: Problem, failing?: FailingApp): number {
+  const alike = problems.filter(({ headline }) => sameJson(headline, first.headline));
+  const named = alike.filter(
+    ({ outages = [] }) => failing?.outages?.some((each) => outages.includes(each)) ?? true,
+  );
+
+  return problems.length - Math.max(1, named.length);
+}
+
+/**
  * Summarizes the problems at one moment. `hasYoung` means that a rule found something about an
  * object that is too new to report.
  */
@@ -266,8 +279,7 @@ export function evaluateHealth(
     const besides = changes === 'fail' ? texts.blocked() : undefined;
     const effect = failingApp ? besides : describeEffect(app, serious, measured, count);
     const headline = failingApp?.sentence ?? first.headline;
-    // Problems can share a headline, such as one that names every lost node.
-    const otherProblems = serious.filter((each) => !sameJson(each.headline, first.headline)).length;
+    const otherProblems = countUnnamed(serious, first, failingApp);
 
     const line = (isBlocked ? describeSurvival(app) : undefined) ?? [headline, effect ?? []].flat();
     return { ...facts, state, otherProblems, line };

@@ -4,6 +4,7 @@ import type { Sentence } from '#text/text.ts';
 import type { Apps } from '../../../answer-apps.ts';
 import { parseRef } from '../../../model/catalog.ts';
 import type { Space } from '../../../model/apps/graph.ts';
+import { shortMachine } from '../../../record/names.ts';
 import type { Problem } from '../problem.ts';
 
 /** Everything in a namespace that the map draws in red. */
@@ -35,6 +36,41 @@ const contains = (whole: Sentence, part: Sentence): boolean =>
   sameJson(whole, part) ||
   ('parts' in whole.text && whole.text.parts.some((each) => contains(each, part)));
 
+/** Whether a sentence has the node among its parameters, alone or in a list. */
+function namesNode({ params }: Sentence, { object }: Problem): boolean {
+  const words = Object.values(params).flatMap((value) => String(value).split(/[^\w.-]+/));
+  return words.map(shortMachine).includes(shortMachine(parseRef(object).name));
+}
+
+/** The line must name the worst problem, and count the others. */
+function reportsProblems({ problems, health }: Apps): boolean {
+  const {
+    line: [line],
+    otherProblems = 0,
+    changes,
+  } = health;
+  if (line === undefined) return false;
+
+  const serious = problems.filter(({ level }) => level !== 'note');
+  const isLost = ({ rule }: Problem) => rule === 'node-lost';
+  const namedNodes = serious.filter((each) => isLost(each) && namesNode(line, each));
+  // While changes are blocked, the control plane comes first in the list, and the requests in the line.
+  const named = serious.slice(0, changes === 'fail' ? 2 : 1).find(
+    (problem) =>
+      problem.rule === 'requests-fail' ||
+      namedNodes.includes(problem) ||
+      (line.key === 'health.planeDown' &&
+        /^Cluster\/\/(etcd|kube-apiserver)$/.test(problem.object)) ||
+      // Failing requests are put down to the root, which is one of the problem's facts.
+      [problem.headline, ...problem.facts].some((each) => contains(line, each)),
+  );
+  if (named === undefined) return false;
+
+  // It may name some of the lost nodes, if it counts exactly what it leaves out.
+  if (isLost(named)) return otherProblems === serious.length - Math.max(1, namedNodes.length);
+  return otherProblems >= new Set(serious.map(({ headline }) => JSON.stringify(headline))).size - 1;
+}
+
 /** One line for each disagreement. The cluster must have had time to settle. */
 export function findDisagreements(apps: Apps): string[] {
   const { problems, health, spaces } = apps;
@@ -44,23 +80,7 @@ export function findDisagreements(apps: Apps): string[] {
   const serious = problems.find(({ level }) => level !== 'note');
   const isUnhealthy = health.state === 'degraded' || health.state === 'down';
 
-  const headlines = problems
-    .filter(({ level }) => level !== 'note')
-    .map(({ headline }) => JSON.stringify(headline));
-  // While changes are blocked, the control plane comes first in the list, and the requests in the line.
-  const named = problems
-    .filter(({ level }) => level !== 'note')
-    .slice(0, health.changes === 'fail' ? 2 : 1);
-  const isNamed = named.some(
-    ({ headline, facts, object, rule }) =>
-      rule === 'requests-fail' ||
-      (line?.key === 'health.planeDown' && /^Cluster\/\/(etcd|kube-apiserver)$/.test(object)) ||
-      // Failing requests are put down to the root, which is one of the problem's facts.
-      [headline, ...facts].some((each) => line && contains(line, each)),
-  );
-  const isReported = isNamed && (health.otherProblems ?? 0) >= new Set(headlines).size - 1;
-
-  if (serious !== undefined && (!isUnhealthy || !isReported))
+  if (serious !== undefined && (!isUnhealthy || !reportsProblems(apps)))
     found.push(`the line doesn't report ${serious.rule}`);
   if (isUnhealthy && problems.length === 0) found.push(`${line?.key}, but the list is empty`);
   if (line?.key === 'health.well' && problems.length > 0) found.push('the line hides the notes');
