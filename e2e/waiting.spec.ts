@@ -47,7 +47,14 @@ test('a link, an embed and a lesson show their machines, and no result, before t
   page,
 }) => {
   const link = `#run=${encodeLink({ run: shopRun(), momentMs: 61_000 })}`;
-  await page.addInitScript(() => void (Worker.prototype.postMessage = () => undefined));
+  await page.addInitScript(() => {
+    Worker.prototype.postMessage = () => undefined;
+    new MutationObserver(() => {
+      const has = (selector: string) => document.querySelector(selector) !== null;
+      if (has('[data-embed-phase] > button') && !has('[data-component]'))
+        document.documentElement.dataset['hadLoneButton'] = '';
+    }).observe(document, { childList: true, subtree: true });
+  });
 
   for (const [address, progress] of [
     [link, '[data-progress]'],
@@ -59,6 +66,7 @@ test('a link, an embed and a lesson show their machines, and no result, before t
       page.locator('[data-outline][inert] [data-component="m3-k8s/etcd"]'),
     ).toBeVisible();
     await expect(page.locator(progress)).toBeVisible();
+    await expect(page.locator('[data-had-lone-button]')).toHaveCount(0);
     await expect(
       page.locator('[data-pod], [data-look="leads"], [data-health], [data-power]'),
     ).toHaveCount(0);

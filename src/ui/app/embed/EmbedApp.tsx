@@ -76,14 +76,14 @@ export function EmbedApp({
       embed.followVisibility();
       // The poster shows the scene's own cluster in its initial state, if the build recorded it, and
       // otherwise its outline.
-      page.errors.catch(
+      const shown =
         disaster === undefined
           ? openingRun(page).then(
               ({ run }) => showFirstScene(page, run).then(() => setFirstRun(run)),
               () => undefined,
             )
-          : showDisasterScene(page, disaster.run),
-      );
+          : showDisasterScene(page, disaster.run);
+      page.errors.catch(shown.finally(() => embed.notePosterDrawn()));
       if (options.start === 'now') page.errors.catch(embed.startScene());
     });
   }, [page, embed, disaster, options]);
@@ -159,8 +159,8 @@ function Poster() {
   const page = usePage();
   const embed = page.part(EmbedStore);
   const say = useSay();
-  const phase = useStoreState(embed, (state) => state.phase);
-  if (phase === 'running') return null;
+  const { phase, isPosterDrawn } = useStoreState(embed, (state) => state);
+  if (phase === 'running' || !isPosterDrawn) return null;
 
   return (
     <button

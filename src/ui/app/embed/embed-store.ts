@@ -18,6 +18,8 @@ export interface EmbedState {
   readonly problem: string | undefined;
   /** Whether the author provided a command, whose output the scene shows. */
   readonly hasCommand: boolean;
+  /** Whether the poster has its picture, or is known to have none. Its button waits for that. */
+  readonly isPosterDrawn: boolean;
 }
 
 /** An embedded page's scene. Use with `page.part(EmbedStore)`. */
@@ -28,7 +30,12 @@ export class EmbedStore extends Store<EmbedState> {
   private isRunningCommand = false;
 
   constructor(page: Page) {
-    super({ phase: 'poster', problem: undefined, hasCommand: page.address.command !== undefined });
+    super({
+      phase: 'poster',
+      problem: undefined,
+      hasCommand: page.address.command !== undefined,
+      isPosterDrawn: false,
+    });
     this.page = page;
   }
 
@@ -47,6 +54,10 @@ export class EmbedStore extends Store<EmbedState> {
     const problem = findAddressProblem(this.page.address);
     if (problem !== undefined) this.setState({ problem });
     return problem === undefined;
+  }
+
+  notePosterDrawn(): void {
+    this.setState({ isPosterDrawn: true });
   }
 
   async run(line: string): Promise<void> {
