@@ -101,6 +101,11 @@ function play(seed: number, lookSeconds: readonly number[], addition?: Addition)
         (sum, each) => sum + (each.isMeanwhile ? 0 : each.failed),
         0,
       ),
+      listsMaster: problems.some(
+        ({ level, outages = [] }) =>
+          level !== 'note' &&
+          outages.some(({ machines }) => machines.some((each) => /^m\d/.test(each))),
+      ),
       badge: badge && { tone: badge.tone, label: say('en', badge.label) },
       said: [
         ...english([sentence]),
@@ -150,9 +155,10 @@ function isHarmless(without: Played, added: Played): boolean {
 function* findBlame(without: Played, added: Played): Iterable<string> {
   if (added.cost > 0) yield `cost: ${added.cost} requests`;
 
-  for (const [second, { badge, said }] of added.looks) {
-    // A lost master may well be red for its own Node.
-    const isRed = badge?.tone === 'bad' || badge?.tone === 'costly';
+  for (const [second, { badge, said, failed, listsMaster }] of added.looks) {
+    // A lost master may well be red for its own Node, and is amber while Problems lists it.
+    const isOwnAmber = listsMaster && failed === 0;
+    const isRed = badge?.tone === 'bad' || (badge?.tone === 'costly' && !isOwnAmber);
     if (isRed && !/^m\d NotReady$/.test(badge.label)) yield `badge: ${badge.label}`;
 
     const { said: ofOutage = [], problems = [] } = without.looks.get(second) ?? {};
