@@ -41,6 +41,7 @@ const mainBirths = [
   'drain-cordoned.txt',
   'apply-pv.txt',
   'worker-dies.txt',
+  'disk-pressure.txt',
 ];
 const scripts = [...ofStories, ...ofExperiments].filter(
   ([name = ''], at) => at % stride === 0 || mainBirths.includes(name),

@@ -92,12 +92,14 @@ export class BirthWatch {
         ({ data }) => `pod:${data.uid}` === idOf(binding),
       );
 
+      const isRefused = effectsOf(effects, 'kubelet.rejected').some(
+        ({ data }) => `pod:${data.uid}` === idOf(binding),
+      );
+      const isPlaced = placed === 'kube-scheduler' && (created === creator || !creation);
+
       if (isOfSystem(binding)) return 'a system pod';
-      if (
-        placed === 'kube-scheduler' &&
-        (created === creator || !creation) &&
-        (isStarted || !hasKubelet)
-      )
+      if (isPlaced && isRefused) return 'seen, but refused by its kubelet';
+      if (isPlaced && (isStarted || !hasKubelet))
         return creation && hasKubelet ? 'seen' : 'seen, but created earlier or without a kubelet';
       if (waveOf(binding, bindings.filter(isDrawn)) > 2) return 'after the second wave';
       if (creation && waveOf(creation, creations.filter(isDrawn)) > 2)
