@@ -332,6 +332,19 @@ it('colors an input by an older problem only if it wrote its field, or made it w
   });
 });
 
+it('doesn’t blame a label for an older problem that gets worse by itself', () => {
+  const { bench, after } = open();
+  bench.run('kubectl create deploy db --image=redis:7 --port=6379 && kubectl expose deploy db');
+  bench.run('kubectl create deploy web --image=example.com/web:1 --port=80');
+  after(15, 'kubectl expose deploy web');
+  after(6, 'kubectl set env deploy web DB_HOST=db:6380');
+  after(1, 'traffic web.default:80 4');
+  expect(after(20, 'kubectl label pods -l app=web team=a')).toMatchObject({
+    tone: 'neutral',
+    rules: ['wrong-service-port'],
+  });
+});
+
 it('counts a broken rollout’s pods as the map does, and says that an autoscaler overrode a scale', () => {
   const { bench, after } = open();
   bench.run('kubectl create deployment web --image=nginx --replicas=5');

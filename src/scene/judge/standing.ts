@@ -65,11 +65,11 @@ function harmOf(app: Application, { level, object, affects }: Problem): readonly
   return level === 'broken' ? [affects.length, 1, wanted - serving] : [affects.length];
 }
 
-/** The harm of each problem at a moment, by its identity. */
+/** The harm of each problem at a moment, by its identity. A note's is less than any other. */
 function weighProblems(moment: Snapshot): ReadonlyMap<string, readonly number[]> {
   const app = moment.application();
-  const problems = findProblems(app, 0).filter(({ level }) => level !== 'note');
-  return new Map(problems.map((each) => [identityOf(each), harmOf(app, each)]));
+  const weigh = (problem: Problem) => (problem.level === 'note' ? [-1] : harmOf(app, problem));
+  return new Map(findProblems(app, 0).map((each) => [identityOf(each), weigh(each)]));
 }
 
 /** By an input's first event. The past doesn't change, so it's diagnosed only once. */
@@ -306,8 +306,13 @@ export class Standing {
     problemsBefore.set(root, known);
 
     const older = known.get(identityOf(problem));
+    if (older === undefined) return true;
+
+    // A problem can also get worse by itself. A label that nothing reacted to hasn't done that.
+    if ([...this.objects.values()].some(({ isMerelyLabeled }) => isMerelyLabeled)) return false;
+
     const harm = harmOf(this.now.application(), problem);
-    return older === undefined || harm.some((amount, at) => amount > (older[at] ?? 0));
+    return harm.some((amount, at) => amount > (older[at] ?? 0));
   }
 
   /** Whether another input is known to have caused the requests that were lost since this one. */
