@@ -519,7 +519,7 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
     end.isFault || isFailure || blocker || shortfall
       ? undefined
       : findChangedState(story, snapshot);
-  const remedy = remedyOf(story, endMs, blocker);
+  const remedy = remedyOf(story, endMs, blocker ?? shortfall);
   const stop = error || wasStopped(story.command) ? findStop(story) : undefined;
   const next = remedy ?? remedyOf(story, endMs, stop?.data) ?? nextOfferOf(outcome, end);
 
@@ -574,7 +574,8 @@ export function withCurrentOffers(told: Story, story: StoryContext, nowMs: numbe
       : offer;
 
   // A command that has come to rest may get past its obstacle without a repair, such as by an eviction.
-  const blocker = !isFault && end && told.remedy ? standingOf(story, now).wait.blocker : undefined;
+  const { shortfall, blocker = shortfall } =
+    !isFault && end && told.remedy ? standingOf(story, now).wait : {};
   const remedy = isFault || end ? remedyOf(story, nowMs, blocker) : stillNeeded(told.remedy);
   const hasRecovered =
     told.hasFailed && end?.failure === undefined && wasBlocked(told) && hasSucceeded(story, now);

@@ -7,7 +7,7 @@ import { runExperiment } from './testing/run-experiment.ts';
 const always = [
   /^two masters off, (apply|worker after 5)/,
   /^a worker isolated, repair after 420/,
-  /^one worker off, scale after 5 s, repaired 2/,
+  /^one worker off, scale after (5 s, repaired 2|90 s$)/,
   /^the balancer off, (scale|get) after 5 s, repaired 2/,
 ];
 
