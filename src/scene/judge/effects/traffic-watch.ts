@@ -7,7 +7,7 @@
 // Invariants: a client has at most one open outage. When it ends, every input that got `failing`
 // gets `recovered`, and so does the input that repaired it.
 import type { EventId } from '#kernel/host.ts';
-import { endpointChange, hasType } from './effect.ts';
+import { endpointChange, hasType, versionsOf } from './effect.ts';
 import type { Effect, Traced, TrafficChange } from './effect.ts';
 import { hasReachedServer, type FailedCall } from '../../model/causes/failed-requests.ts';
 import type { FaultLog } from '../../record/fault-log.ts';
@@ -61,11 +61,27 @@ function changesRouting({ data: { object, action } }: Effect<'write'>): boolean 
   return routingKinds.includes(object.kind) && !isNewService;
 }
 
+/** Without a ready endpoint, kube-proxy uses terminating ones. Requests fail only when the last of those stops. */
+export function endsLastTerminatingEndpoint(effect: Effect): boolean {
+  if (!hasType(effect, 'write')) return false;
+
+  const { before, after } = versionsOf(effect, 'EndpointSlice');
+  const [were = [], are = []] = [before, after].map((slice) =>
+    slice?.endpoints?.filter(({ conditions }) => conditions?.serving),
+  );
+
+  return are.length === 0 && were.some(({ conditions }) => conditions?.terminating);
+}
+
 /** How long after this effect it may take to show in the visitors' requests. */
 export function failureDelayMs(effect: Effect): number {
   if (!hasType(effect, 'write')) return 0;
   if (effect.mayEndOutage) return settleMs;
-  return changesRouting(effect) || endpointChange(effect).removed.length > 0 ? 5000 : 0;
+
+  const losesEndpoint =
+    endpointChange(effect).removed.length > 0 || endsLastTerminatingEndpoint(effect);
+
+  return changesRouting(effect) || losesEndpoint ? 5000 : 0;
 }
 
 /** Whether the requests since the last failure are too many to have succeeded by chance. */

@@ -42,7 +42,7 @@ import { type Burst, type Story, wasBlocked } from './story.ts';
 import { StoryEffects, type ResumeSources } from './story-effects.ts';
 import { wavesOf } from './waves.ts';
 import { isUsersPod } from '../../model/closeups/match/nodes.ts';
-import { failureDelayMs } from '../../judge/effects/traffic-watch.ts';
+import { endsLastTerminatingEndpoint, failureDelayMs } from '../../judge/effects/traffic-watch.ts';
 import type { Sentence } from '#text/text.ts';
 import { Workloads } from './workloads.ts';
 import { ranks } from '../../model/subject.ts';
@@ -379,7 +379,7 @@ export class Narrator {
     );
     if (this.seen.size > known) this.latestNewsMs = last.atMs;
 
-    for (const effect of this.seen.size > known ? burst : [])
+    for (const effect of this.seen.size > known ? burst : burst.filter(endsLastTerminatingEndpoint))
       this.timersEndMs = Math.max(this.timersEndMs, effect.atMs + failureDelayMs(effect));
 
     if (!hasType(last, 'blocked')) this.blockers = [];

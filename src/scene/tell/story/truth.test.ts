@@ -20,6 +20,15 @@ it.each(seeds)('the story of seed %i covers what its input caused, and nothing e
   expect(findGaps(seed)).toEqual([]),
 );
 
+it('waits for the requests that fail once the last terminating pod has stopped', () => {
+  const bench = openShop('default', 1);
+  bench.run('kubectl create quota small --hard=pods=2');
+  bench.wait(5);
+
+  const story = bench.story(bench.run('kubectl delete pods -l app=web --wait=false'));
+  expect(story?.steps.map(({ beat }) => beat)).toContain('traffic');
+});
+
 it('tells the same story for each spelling of a command', () => {
   // Without --force, the shop's preStop hook would save every request.
   const [first, ...others] = [
