@@ -54,6 +54,15 @@ it.each<[string, Partial<Options>, readonly string[], readonly string[]]>([
     [scale('site', 4)],
     ['outage'],
   ],
+  [
+    'a wrong port, and then a server that a readiness probe checks',
+    { siteProbe: 'deep' },
+    [
+      `kubectl patch service site -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'`,
+      scale('cache', 0),
+    ],
+    ['outage', 'outage'],
+  ],
 ])('blames %s', (_, options, lines, judged) => {
   const inputs = lines
     .map((name, at) => ({ name, atMs: firstInputMs + at * 8000, commands: [parseAction(name)] }))

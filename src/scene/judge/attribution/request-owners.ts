@@ -445,8 +445,7 @@ export class RequestOwners implements PlaceSources {
   /** The pod runs, and yet it refused the call or answered with an error. */
   private ownerAtPod(backend: Backend, request: LostRequest): TimedInput | undefined {
     const { call, entrance, sentMs } = request;
-    const { pod, template } = backend;
-    const { listenersOf } = this.sources;
+    const { pod } = backend;
     const { namespace = '' } = pod.metadata;
     const ip = call?.address.host ?? '';
 
@@ -471,10 +470,20 @@ export class RequestOwners implements PlaceSources {
     if (isClosed && this.isStarting(backend))
       return this.ongoing(call, sentMs)?.owner ?? this.ownerOfSlowStart(backend);
 
-    const { addresses = [] } = listenersOf(ip).at(-1) ?? {};
+    return this.ownerOfSettings(backend, call, sentMs);
+  }
+
+  /** Blames the pod's template or configuration, or a Service that sends calls to another port. */
+  private ownerOfSettings({ pod, template }: Backend, call: FailedCall, sentMs: number) {
+    const isClosed = call.failure.kind === 'closed-port';
+    const { addresses = [] } = this.sources.listenersOf(call.address.host).at(-1) ?? {};
     const isOtherPort = (address: string) => !address.endsWith(`:${call.address.port}`);
     const isMismatch = isClosed && addresses.length > 0 && addresses.every(isOtherPort);
     const settings = isMismatch ? this.sources.writers.of(serviceOf(call), 'spec') : undefined;
+    // The pod itself works. Recording a failure would hide the cause of a real one that begins later.
+    if (settings && latestOf(this.changes.latestChangeOf(pod), settings) === settings)
+      return this.keepOwner(call, sentMs, latestOf(template, settings));
+
     // A request that is still waiting says nothing against the pod's template.
     const isWaiting =
       call.failure.kind === 'no-response' && call.evidence.data.type !== 'net.closed';
