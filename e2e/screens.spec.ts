@@ -77,11 +77,17 @@ test('a projector, and a thousand pods @long', async ({ terrarium }) => {
   await look(terrarium, 'projector-en');
 });
 
-test('single-key shortcuts can be turned off, and stay off', async ({ terrarium, page }) => {
+test('single-key shortcuts stay off, and Ctrl-K keeps an early Enter', async ({
+  terrarium,
+  page,
+}) => {
   const terminalTab = page.locator('[data-tab="terminal"]');
   await terrarium.open();
   await terrarium.menu(terrarium.t('page:top.help'));
   await page.getByRole('checkbox', { name: 'Use single-key shortcuts' }).uncheck();
+
+  const entered = Promise.withResolvers<void>();
+  await page.route('**/SearchDialog-*.js', (route) => entered.promise.then(() => route.continue()));
   await terrarium.reload();
 
   await terrarium.panel('activity');
@@ -89,4 +95,9 @@ test('single-key shortcuts can be turned off, and stay off', async ({ terrarium,
   await page.keyboard.press('ControlOrMeta+k');
   await expect(page.getByRole('dialog')).toBeVisible();
   await expect(terminalTab).toHaveAttribute('aria-pressed', 'false');
+
+  await page.keyboard.type('terminal');
+  await page.keyboard.press('Enter');
+  entered.resolve();
+  await expect(terminalTab).toHaveAttribute('aria-pressed', 'true');
 });

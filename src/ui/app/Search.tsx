@@ -5,6 +5,7 @@ import { onDemand } from '../design/on-demand.tsx';
 import { useSay } from '../i18n/say.ts';
 import { deskLabels } from '../labels/desk.ts';
 import { usePage } from '../store/hooks/use-page.ts';
+import { isEnter, type Query } from './search.ts';
 
 const SearchDialog = onDemand(async () => (await import('./SearchDialog.tsx')).SearchDialog);
 
@@ -13,10 +14,10 @@ const focus = (input: HTMLElement | null): void => input?.focus({ preventScroll:
 export function Search() {
   const page = usePage();
   const say = useSay();
-  const [text, setText] = useState('');
+  const [query, setQuery] = useState<Query>({ text: '' });
   const [isLoaded, setLoaded] = useState(false);
   useEffect(() => page.errors.catch(SearchDialog.whenLoaded().then(() => setLoaded(true))), [page]);
-  if (isLoaded) return <SearchDialog {...{ text, setText }} />;
+  if (isLoaded) return <SearchDialog {...{ query, setQuery }} />;
 
   const title = say(deskLabels['search.title']());
   return (
@@ -24,9 +25,12 @@ export function Search() {
       <input
         ref={focus}
         aria-label={title}
-        value={text}
-        onChange={({ target }) => setText(target.value)}
-        onKeyDown={({ key }) => key === 'Escape' && page.view.closeDialog()}
+        value={query.text}
+        onChange={({ target }) => setQuery({ text: target.value })}
+        onKeyDown={({ nativeEvent }) => {
+          if (nativeEvent.key === 'Escape') page.view.closeDialog();
+          if (isEnter(nativeEvent)) setQuery({ ...query, isEntered: true });
+        }}
       />
     </div>
   );

@@ -1,6 +1,6 @@
 // Ctrl-K: finds an object by its name or label, a machine, a file, a lesson or an action, and
 // searches the course's notes. Loaded lazily.
-import { useEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { Command } from 'cmdk';
 import { say, useSay } from '../i18n/say.ts';
 import { useFirstItems } from '../design/ShowMore.tsx';
@@ -15,7 +15,7 @@ import { undo } from '../store/commands/player-controls.ts';
 import { nameOf } from '../store/files/files-store.ts';
 import { proseOf } from '../store/lesson/lesson-library.ts';
 import { moreItems } from './more-items.ts';
-import { findEntries, type Entry } from './search.ts';
+import { findEntries, isEnter, type Entry, type Query } from './search.ts';
 import type { Page } from '../store/page.ts';
 import { usePage } from '../store/hooks/use-page.ts';
 import { hidesProblems } from '../store/hooks/shown-problems.ts';
@@ -112,21 +112,20 @@ function focusAtEnd(input: HTMLInputElement | null): void {
 }
 
 interface Props {
-  readonly text: string;
-  readonly setText: (text: string) => void;
+  readonly query: Query;
+  readonly setQuery: (query: Query) => void;
 }
 
-export function SearchDialog({ text, setText }: Props) {
+export function SearchDialog({ query: { text, isEntered = false }, setQuery }: Props) {
   const page = usePage();
   const say = useSay();
   const [entries, setEntries] = useState(() => [...actions(page), ...inCluster(page)]);
-  useEffect(
-    () =>
-      page.errors.catch(
-        filesAndLessons(page).then((more) => setEntries((before) => [...before, ...more])),
-      ),
-    [page],
-  );
+  const [hasAllEntries, setHasAllEntries] = useState(false);
+  useEffect(() => {
+    const add = (more: readonly Entry[]) => setEntries((before) => [...before, ...more]);
+    const loading = filesAndLessons(page).then(add);
+    page.errors.catch(loading.finally(() => setHasAllEntries(true)));
+  }, [page]);
 
   const notebook = useNotebook();
   const hasNotes = notebook && !isHiddenByTeacher('course') && !isInExam(page.lesson.state);
@@ -139,6 +138,15 @@ export function SearchDialog({ text, setText }: Props) {
     // Let the dialog restore focus first, so that the entry can then move it.
     setTimeout(run, 50);
   };
+
+  // A file or a lesson may rank first, but the notes always come last.
+  const [note] = results;
+  const best = found[0]?.entry.run ?? (note && (() => openNotes(page, note.place)));
+  const isDue = isEntered && hasAllEntries && best !== undefined;
+  const chooseBest = useEffectEvent(() => best && choose(best));
+  useEffect(() => {
+    if (isDue) chooseBest();
+  }, [isDue]);
 
   return (
     <DialogFrame
@@ -154,7 +162,10 @@ export function SearchDialog({ text, setText }: Props) {
       >
         <Command.Input
           value={text}
-          onValueChange={setText}
+          onValueChange={(typed) => setQuery({ text: typed })}
+          onKeyDown={({ nativeEvent }) => {
+            if (isEnter(nativeEvent) && best === undefined) setQuery({ text, isEntered: true });
+          }}
           placeholder={say(deskLabels['search.hint']())}
           ref={focusAtEnd}
         />

@@ -9,6 +9,16 @@ export interface Entry {
   readonly run: () => void;
 }
 
+export interface Query {
+  readonly text: string;
+  /** Enter was pressed before there was a result. The best one is chosen once it has loaded. */
+  readonly isEntered?: boolean;
+}
+
+/** While Hangul is being composed, that key only completes a syllable. */
+export const isEnter = ({ key, isComposing }: KeyboardEvent): boolean =>
+  key === 'Enter' && !isComposing;
+
 /**
  * Every word must be in the title, the description or a label. Exact titles rank first, then titles
  * that begin with a word.
