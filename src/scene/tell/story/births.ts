@@ -110,6 +110,7 @@ function toBeat(stage: Stage, effects: Effects, burst: readonly Effect[]): Birth
     highlighted: [...actors, ...effects.map(({ object = '' }) => elementIdOf(object))],
     arrows: arrowsOf(stage, effects),
     podIds: pods.map((each) => `pod:${uidOf(each)}`),
+    workloads: [...new Set(effects.map((each) => elementIdOf(each.workload ?? each.object ?? '')))],
     fromMs: first.atMs,
     toMs: (effects.at(-1) ?? first).atMs,
   };

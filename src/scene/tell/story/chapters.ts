@@ -86,6 +86,12 @@ const isVictory = ({ kind }: NumberedStep): boolean => kind === 'victory';
 
 const podsOf = ({ highlighted }: NumberedStep) => highlighted.filter((id) => id.startsWith('pod:'));
 
+/** A story follows one workload, or one of its pods, but a beat's arrows count all of them. */
+function speaksForAll(step: NumberedStep, { workloads, podIds }: BirthBeat): boolean {
+  if (podsOf(step).length === 1 && podIds.length > 1) return false;
+  return workloads.length === 1 || workloads.every((id) => step.highlighted.includes(id));
+}
+
 const isProxy = (id: ElementId): boolean => id.endsWith('/kube-proxy');
 
 function actorOf(step: NumberedStep): ElementId | undefined {
@@ -229,13 +235,14 @@ class ChapterList {
   }
 
   /** A step that says more than its beat's usual sentence: a setting, or a controller's answer to a command. */
-  private particularStep({ steps }: Hop, { stage, isInFull }: StagedBeat) {
+  private particularStep({ steps }: Hop, birth: StagedBeat) {
+    const { stage, isInFull } = birth;
     const isAnswer = stage === 'created' && !isInFull && !this.isAboutFault;
     const isUnusual = ({ kind, isRoutine }: NumberedStep) =>
       kind === 'daemons' || (isInFull && !isRoutine && kind !== 'scheduling');
 
     return steps
-      .filter((step) => !step.isWave && !isToldElsewhere(step))
+      .filter((step) => !step.isWave && !isToldElsewhere(step) && speaksForAll(step, birth))
       .find((step) => isAnswer || step.settings !== undefined || isUnusual(step));
   }
 

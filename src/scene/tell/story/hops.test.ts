@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { verbatim } from '#text/text.ts';
 import { hopsOf, type Detail } from './hops.ts';
 import type { StepKind } from './step-kinds.ts';
-import type { Burst, NumberedStep, Wave } from './story.ts';
+import type { BirthBeat, Burst, NumberedStep, Wave } from './story.ts';
 import { chaptersOf, inChapters } from './chapters.ts';
 
 /** A step's sentence is its beat. */
@@ -158,6 +158,27 @@ describe('chapters', () => {
     const last = inChapters(hopsOf([crash, { ...ready, waves }], 'changes')).at(-1);
 
     expect(last?.chapter).toMatchObject({ number: 1, sentence: verbatim('wave') });
+  });
+
+  it.each([
+    ['all of its pods', ['web', 'pod:web-a', 'pod:web-b'], ['web'], 'controllers'],
+    ['one of its pods', ['web', 'pod:web-a'], ['web'], 'beat'],
+    ['all of its workloads', ['web', 'db'], ['web', 'db'], 'controllers'],
+    ['one of its workloads', ['web'], ['web', 'db'], 'beat'],
+  ])("agrees with a beat's arrows if the step is about %s", (_, highlighted, workloads, told) => {
+    const beat: BirthBeat = {
+      ...step('beat', 5),
+      stage: 'created',
+      actor: 'controllers',
+      podIds: ['pod:1', 'pod:2'],
+      workloads,
+      fromMs: 5,
+      toMs: 6,
+    };
+    const births = [{ beats: [beat], isRollout: false }] as const;
+    const [chapter] = chaptersOf([{ ...burst([step('controllers', 5, { highlighted })]), births }]);
+
+    expect(chapter?.sentence).toEqual(verbatim(told));
   });
 
   it('tells the winner of an election that takes two rounds', () => {

@@ -111,6 +111,8 @@ export interface BirthBeat extends Pick<StoryStep, 'sentence' | 'arrows' | 'high
   readonly isBare?: true;
   /** The ids of the pods' records. Unlike a name, they tell a StatefulSet's pod from its predecessor. */
   readonly podIds: readonly string[];
+  /** The workloads of those pods. A bare pod is its own. */
+  readonly workloads: readonly ElementId[];
   readonly fromMs: number;
   readonly toMs: number;
 }
