@@ -37,6 +37,7 @@ import { LostWorkerControls, useLostWorkerSentence } from './LostWorker.tsx';
 import { countServingPods } from './running-title.ts';
 import { useShownAbilities, useShownProblems } from '../store/hooks/shown-problems.ts';
 import { ChapterSentence } from './ChapterSentence.tsx';
+import { useHasSucceeded } from '../pictures/map/arrows/use-diagram.ts';
 
 const texts = defineTexts('caption', {
   hint: 'Every dot is a real message. Click anything to see what it does.',
@@ -216,6 +217,7 @@ function PlayingSentence({ isTitle }: { readonly isTitle: boolean }) {
 /** A fault's story stays open until its repair, so the title doesn't wait for its end. */
 function useIsAtRest(isTitle: boolean): boolean {
   const isSkipping = useRun((run) => run.isSkipping);
+  const isSuccess = useHasSucceeded();
   const isTold = useStory(
     ({ motion }) =>
       motion === undefined ||
@@ -223,13 +225,13 @@ function useIsAtRest(isTitle: boolean): boolean {
       (isTitle && motion.line === '' && motion.chapters.length > 0),
   );
 
-  return isTold && !isSkipping;
+  return (isTold || isSuccess) && !isSkipping;
 }
 
-function useTitleText(isTitle: boolean, describe: typeof describeOutage): string | undefined {
+function useSceneText(isWanted: boolean, describe: typeof describeOutage): string | undefined {
   const say = useSay();
   return useScene((scene) => {
-    const sentence = isTitle ? describe(scene) : undefined;
+    const sentence = isWanted ? describe(scene) : undefined;
     return sentence && say(sentence);
   });
 }

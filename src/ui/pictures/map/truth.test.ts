@@ -20,7 +20,7 @@ import { chooseFit, roomIn } from './layout/fit.ts';
 import { layoutMap } from './layout/layout.ts';
 import { rowsOf } from './content/rows.ts';
 import { content } from './testing/literals.ts';
-import { diagramOfChapter, diagramOfMotion, wholeDiagram } from './arrows/diagram.ts';
+import { diagramOfChapter, diagramOfMotion, hasSucceeded, wholeDiagram } from './arrows/diagram.ts';
 import { placeArrows } from './arrows/place-arrows.ts';
 import { waitingPodsOf, withHeld } from './content/tray.ts';
 import { findArrowDefects } from './testing/arrow-defects.ts';
@@ -219,6 +219,34 @@ function play({ preset, seed, change, fault }: (typeof scenarios)[number]) {
   const moments = momentsOf(first, driver.frames.slice(frameCount));
   return { driver, run, state, rows, moments, ...replay(run, driver.frame.nowMs) };
 }
+
+it('lights every chapter once a rollout is complete, although its story is still open', () => {
+  const driver = new Driver(openCluster);
+  const create = shell(
+    'kubectl create deployment web --image=nginx:1.27 --replicas=2 -- sleep 999',
+  );
+  const run = { ...newRun('default'), inputs: [{ atMs: 40_000, command: create }] };
+  driver.control({ control: 'start', run, untilMs: 60_000, playing: true, speed: 1 });
+  driver.control({ control: 'motion', isSlow: true });
+  driver.control({ control: 'activity' });
+  driver.command(shell('kubectl set image deployment/web nginx=nginx:1.28'));
+
+  const latest = <Key extends 'motion' | 'outcome'>(key: Key) =>
+    driver.frames.findLast((frame) => frame[key])?.[key];
+  const isSuccess = () => hasSucceeded(latest('motion'), latest('outcome') ?? {});
+  driver.pass(60_000, isSuccess);
+
+  const motion = latest('motion')!;
+  const ready = [...driver.scene.values()].filter(
+    (each) => each.table === 'pod' && each.namespace === 'default' && each.mark === 'ready',
+  );
+  const updated = { containers: [{ image: 'nginx:1.28' }] };
+  expect(ready).toMatchObject([updated, updated]);
+  expect(motion.isOver).toBe(false);
+  expect(diagramOfMotion(motion, isSuccess()).lit.map(({ chapter }) => chapter?.number)).toEqual([
+    1, 2, 3,
+  ]);
+});
 
 describe.each(scenarios)('seed $seed', (scenario) => {
   let played: ReturnType<typeof play>;

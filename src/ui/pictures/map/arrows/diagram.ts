@@ -4,7 +4,7 @@ import type { Chapter } from '#scene/tell/story/chapters.ts';
 import { sectionAt } from '#scene/tell/story/contents.ts';
 import { arrowsOfStep, isSameHop, reverses, withArrows } from '#scene/tell/story/diagram.ts';
 import type { Arrow, ElementId, StoryStep } from '#scene/tell/story/story.ts';
-import type { Motion, ShownStory } from '#session/protocol.ts';
+import type { Motion, Outcome, ShownStory } from '#session/protocol.ts';
 
 export type Numbered = Pick<Chapter, 'number' | 'kind' | 'actor' | 'acting'>;
 
@@ -64,13 +64,17 @@ export const wholeDiagram = (chapters: readonly Chapter[]): Diagram => ({
 export const diagramOfChapter = (chapter: Chapter): Diagram =>
   atMoment(chapter, [], chapter.diagram, []);
 
-/** A fault's story goes on for minutes, so each of its pauses shows all that has happened. */
-export const isTold = ({ hop, isOver, line }: Motion): boolean =>
-  hop === undefined && (isOver || line === '');
+/** Whether a command has worked, and has been played. Its story may stay open for a minute, in case a pod still fails. */
+export const hasSucceeded = (motion: Motion | undefined, { results }: Outcome): boolean =>
+  motion?.chapters[0] !== undefined && !motion.hop && results?.[motion.root]?.tone === 'good';
 
-export function diagramOfMotion(motion: Motion): Diagram {
+/** A fault's story goes on for minutes, so each of its pauses shows all that has happened. */
+export const isTold = ({ hop, isOver, line }: Motion, isSuccess: boolean): boolean =>
+  hop === undefined && (isOver || isSuccess || line === '');
+
+export function diagramOfMotion(motion: Motion, isSuccess = false): Diagram {
   const { hop, chapters } = motion;
-  if (isTold(motion)) return wholeDiagram(chapters);
+  if (isTold(motion, isSuccess)) return wholeDiagram(chapters);
 
   const chapter = hop ? hop.chapter : (motion.lastTold ?? chapters.at(-1));
   const known = chapter?.diagram ?? [];

@@ -3,7 +3,7 @@ import { createContext, use, useMemo } from 'react';
 import { useActivity, useLesson, useRun, useStory } from '../../../store/hooks/use-page.ts';
 import { entryOf } from '../../../store/mirror/activity-store.ts';
 import { diagramOfChapter, diagramOfMotion, diagramOfStep } from './diagram.ts';
-import { isTold, noDiagram, type Diagram } from './diagram.ts';
+import { hasSucceeded, isTold, noDiagram, type Diagram } from './diagram.ts';
 
 /** A figure numbers its own stops, so it brings its diagram. */
 export const FigureDiagramContext = createContext<Diagram | undefined>(undefined);
@@ -26,13 +26,22 @@ function useIsMotionCurrent(): boolean {
   return root !== undefined && !isDismissed && isOpen && isOfThisStep && !isPast;
 }
 
+export function useHasSucceeded(): boolean {
+  const motion = useStory((state) => state.motion);
+  return useActivity(({ outcome }) => hasSucceeded(motion, outcome));
+}
+
 /** Whether the map shows a finished story's whole diagram. */
 export function useIsWholeDiagram(): boolean {
   const isCurrent = useIsMotionCurrent();
+  const isSuccess = useHasSucceeded();
   return useStory(({ openStory, motion }) =>
     openStory
       ? openStory.isAtEnd
-      : isCurrent && motion !== undefined && isTold(motion) && motion.chapters.length > 0,
+      : isCurrent &&
+        motion !== undefined &&
+        isTold(motion, isSuccess) &&
+        motion.chapters.length > 0,
   );
 }
 
@@ -42,6 +51,7 @@ export function useDiagram(): Diagram {
   const motion = useStory((state) => state.motion);
   const pointed = useStory((state) => state.pointedChapter);
   const isCurrent = useIsMotionCurrent();
+  const isSuccess = useHasSucceeded();
   const ofFigure = use(FigureDiagramContext);
 
   return useMemo(() => {
@@ -49,6 +59,6 @@ export function useDiagram(): Diagram {
     if (openStory !== undefined) return diagramOfStep(openStory, stage);
     if (motion?.hop !== undefined) return diagramOfMotion(motion);
     if (pointed !== undefined) return diagramOfChapter(pointed);
-    return motion !== undefined && isCurrent ? diagramOfMotion(motion) : noDiagram;
-  }, [openStory, stage, motion, pointed, isCurrent, ofFigure]);
+    return motion !== undefined && isCurrent ? diagramOfMotion(motion, isSuccess) : noDiagram;
+  }, [openStory, stage, motion, pointed, isCurrent, isSuccess, ofFigure]);
 }
