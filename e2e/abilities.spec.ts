@@ -28,6 +28,12 @@ test('a lost master leads with its consequence, and each row can be tried', asyn
   await expect(page.locator('[data-switch-close-up]')).toHaveCount(0);
   await terrarium.expectAccessible();
 
+  // In a narrower column, the reasons wrap.
+  await page.setViewportSize({ width: 1100, height: 650 });
+  await expect(row('kubectl').locator('xpath=ancestor::*[@data-fit="tight"]')).toBeVisible();
+  await expect(row('placing')).toBeInViewport({ ratio: 1 });
+  await page.setViewportSize({ width: 1366, height: 650 });
+
   // The second command starts while the first still waits for its answer.
   for (const id of ['names', 'kubectl', 'restarts']) {
     await row(id).locator('[data-try-it]').dblclick();

@@ -27,6 +27,7 @@ test('Apply plays its effects in order, and ends at the Service @everywhere @des
   terrarium,
   page,
 }) => {
+  if (!terrarium.phone) await page.setViewportSize({ width: 1366, height: 650 });
   await terrarium.open();
   await terrarium.up(['w1-k8s']);
 
@@ -68,6 +69,13 @@ test('Apply plays its effects in order, and ends at the Service @everywhere @des
   await expect(page.locator('[data-service="default/hello"] [data-endpoint]')).toHaveCount(3);
   await expect(page.locator('[data-workload][data-open]'), 'the first screen stays').toHaveCount(0);
   if (terrarium.phone) return;
+
+  // The entry's heading is sticky, so a chapter that has scrolled below it is still in the viewport.
+  await expect(page.locator('[data-suggestion="fail"]')).toBeVisible();
+  expect(
+    await page.locator('[data-tab-body="activity"] > *').evaluate((list) => list.scrollTop),
+  ).toBe(0);
+  await expect(page.locator('[data-chapter-number="6"]')).toBeInViewport({ ratio: 1 });
 
   await page.locator('[data-chapter-number="4"]').hover();
   await expect(numbers).toHaveText(['4']);

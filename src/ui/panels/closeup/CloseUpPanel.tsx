@@ -13,6 +13,7 @@ import { TabShownContext } from '../../store/hooks/use-answer.ts';
 import { useActivity, usePage, useStory, useView } from '../../store/hooks/use-page.ts';
 import type { EventId } from '../../store/base/types.ts';
 import type { CloseUpTab } from '../../store/workspace/workspace.ts';
+import { useFit } from '../story/use-fit.ts';
 import { toldLease } from './told-lease.ts';
 import css from './closeup.module.css';
 
@@ -83,8 +84,9 @@ interface PanelProps {
 
 function Panel({ title, model, children }: PanelProps) {
   const say = useSay();
+  const ref = useFit<HTMLElement>(model.name === 'abilities' ? model.rows : undefined);
   return (
-    <section className={css.panel} aria-label={say(title)} tabIndex={0}>
+    <section ref={ref} className={css.panel} aria-label={say(title)} tabIndex={0}>
       <header>
         <h2>{say(title)}</h2>
         {children}

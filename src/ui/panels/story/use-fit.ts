@@ -8,8 +8,8 @@ const fits = ['roomy', 'normal', 'tight'];
  * Sets `data-fit` on the element to the first setting that fits. It refits whenever `content`
  * changes.
  */
-export function useFit(content: unknown) {
-  const ref = useRef<HTMLDivElement>(null);
+export function useFit<Box extends HTMLElement = HTMLDivElement>(content: unknown) {
+  const ref = useRef<Box>(null);
   useLayoutEffect(() => {
     const box = ref.current;
     if (box === null) return;
