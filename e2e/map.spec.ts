@@ -301,6 +301,16 @@ test("a small laptop has all of the shop's rows in a layer, and a request starts
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
+  // No frame is laid out for more than the pane, not even the first.
+  await page.addInitScript(() => {
+    const look = () => {
+      requestAnimationFrame(look);
+      for (const machine of document.querySelectorAll('#cluster [data-machine]'))
+        if (machine.getBoundingClientRect().right > innerWidth) throw new Error('oversized map');
+    };
+
+    look();
+  });
   await terrarium.open();
   await terrarium.up(['w1-k8s']);
 

@@ -7,7 +7,7 @@ import type { Edge as FlowEdge, EdgeProps, NodeHandle } from '@xyflow/react';
 import { useShallow } from 'zustand/shallow';
 import { prefersReducedMotion } from '../../design/media.ts';
 import type { Size } from '../../design/size.ts';
-import { useSize } from '../../design/use-size.ts';
+import { contentSizeOf, useSize } from '../../design/use-size.ts';
 import { useSay } from '../../i18n/say.ts';
 import { holdsTime } from '../../store/lesson/lesson-store.ts';
 import {
@@ -172,9 +172,23 @@ function useRefit(
   }, [wrapper, places, isSteady]);
 }
 
-export function LiveMap({ quiet = false, insets = nothingCovered, scale = 1 }: StageProps) {
+/** The pane is measured while it's still empty, so that the first layout has the right size. */
+export function LiveMap(props: StageProps) {
+  const [firstSize, setFirstSize] = useState<Size>();
+  if (firstSize !== undefined) return <MeasuredMap {...props} firstSize={firstSize} />;
+
+  const { left, top, right, bottom } = props.insets ?? nothingCovered;
+  const measure = (pane: HTMLElement | null) => {
+    if (pane !== null) setFirstSize(contentSizeOf(pane));
+  };
+
+  return <div ref={measure} className={css.map} style={{ left, top, right, bottom }} />;
+}
+
+function MeasuredMap(props: StageProps & { readonly firstSize: Size }) {
+  const { quiet = false, insets = nothingCovered, scale = 1, firstSize } = props;
   const wrapper = useRef<HTMLDivElement>(null);
-  const size = useSize(wrapper);
+  const size = useSize(wrapper, firstSize);
 
   const content = useMapContent(quiet);
   const layout = useLayoutFor(content, size, scale);
