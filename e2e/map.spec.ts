@@ -136,6 +136,13 @@ test('a phone keeps the chapter in view, with or without room for a caption line
   await expect(page.locator('[data-replay]')).toBeHidden();
   await expect(page.locator('[data-caption]')).toContainText(/loses power|NotReady|Services/);
   await expect(page.locator('[data-pod-look="down"]').first()).toContainText('down');
+
+  // A reload has no story to go on with, so the caption tells the state.
+  await page.locator('[data-power="m1-k8s"]').click();
+  await page.locator('[data-power="m2-k8s"]').click();
+  await expect(terrarium.machine('m2-k8s')).toHaveAttribute('data-state', 'off');
+  await terrarium.reload();
+  await expect(page.locator('[data-caption]')).toContainText(/quorum|fail|change the cluster/);
 });
 
 test('without typing: scale, give a bad version, see why it fails, and roll back @everywhere @phone-turn', async ({

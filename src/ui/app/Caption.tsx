@@ -254,11 +254,11 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
   const isToldByCard = useIsToldByCard();
   const keepsChapter = useKeepsChapter(isTitle);
   const counted = useLostWorkerSentence();
-  const unnoticed = useTitleText(isTitle, describeUnnoticed);
+  const unnoticed = useSceneText(isTitle, describeUnnoticed);
   const lostWorker = counted ? say(counted) : unnoticed;
   const consequence = describeConsequence(useShownAbilities());
-  const broken = useTitleText(isTitle, describeOutage);
-  const outage = isTitle && consequence ? say(consequence) : broken;
+  const broken = useSceneText(can.showActivity, describeOutage);
+  const outage = consequence ? say(consequence) : broken;
 
   const sentence = recovery?.sentence ?? result ?? latest?.sentence;
   const subject = subjectOfCaption({
@@ -295,10 +295,10 @@ function Words({ hasHint, isTitle }: { readonly hasHint: boolean; readonly isTit
     <p className={css.hint}>{say(picture === 'apps' ? texts.appsHint() : texts.hint())}</p>
   );
 
-  return isTitle && can.showActivity ? <Standing isAtRest={isAtRest} hint={hint} /> : hint;
+  return can.showActivity ? <Standing isAtRest={isAtRest} hint={hint} /> : hint;
 }
 
-/** Once the user has acted, the title says where things stand. Until then, it has the hint. */
+/** Once the user has acted, the caption says where things stand. Until then, it has the hint. */
 function Standing({
   isAtRest,
   hint,

@@ -14,7 +14,7 @@ export interface Situation {
   readonly hasCountdown: boolean;
   /** The title has a lost worker's countdown, or says why there is none. */
   readonly hasLostWorker: boolean;
-  /** The title can say which part of the cluster is down. */
+  /** It can say which part of the cluster is down. */
   readonly hasOutage: boolean;
   /** It's above the picture, where it leaves a gap if it has no words. */
   readonly isTitle: boolean;
@@ -38,7 +38,7 @@ export function subjectOfCaption(situation: Situation): Subject | undefined {
     if (situation.hasLostWorker) return 'lost-worker';
     if (situation.keepsChapter) return 'chapter';
     if (situation.hasOutage) return 'outage';
-    if (hasCountdown) return situation.isTitle ? 'countdown' : undefined;
+    if (hasCountdown) return situation.isTitle || isAtRest ? 'countdown' : undefined;
     if (isAtRest) return 'hint';
     return situation.isTitle ? 'progress' : undefined;
   }
