@@ -75,7 +75,7 @@ it('advises no preStop hook for a single stateful pod, and charges its restart t
   ]);
 });
 
-it('tells the data that a full disk has cost, and the birth of the pod that starts', () => {
+it('tells the data that a full disk has cost, and that the kubelet rejects the next pod', () => {
   const { bench, after, nodesOf } = open();
   bench.apply(workload('db', postgres, statefulSet));
   after(20);
@@ -87,7 +87,7 @@ it('tells the data that a full disk has cost, and the birth of the pod that star
       "rows": [
         "db: Started again without its data The data of db wasn’t on a persistent volume, and is lost. A PersistentVolumeClaim would keep it. On local storage, the pod then waits for its node. Back up the data first, because this change replaces the pod.",
       ],
-      "told": "You nearly filled the disk on w3 with a 50 GB file. The kubelet on w3 evicts db-0 to free up resources. The controllers create db-0. The scheduler assigns db-0 to w1. The kubelet on w1 sets up db-0. The kubelet on w3 reports DiskPressure.",
+      "told": "You nearly filled the disk on w3 with a 50 GB file. The kubelet on w3 evicts db-0 to free up resources. The controllers create db-0. The scheduler assigns db-0 to w3. The kubelet on w1 sets up db-0. The kubelet on w3 rejects new pods, which then show as Evicted. The kubelet on w3 reports DiskPressure.",
     }
   `);
 });

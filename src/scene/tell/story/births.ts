@@ -158,17 +158,17 @@ export class Births {
   ): BirthBeat | undefined {
     // A kubelet also sees its pods when it restarts, and those that never lacked a node.
     const refused = new Set(effectsOf(burst, 'kubelet.rejected').map(({ data }) => data.uid));
-    // One that has just evicted a pod may refuse the next only after this burst. The birth that
-    // is told is then that of the pod's next replacement.
+    // One that has just evicted a pod may refuse the next only after this burst.
     const evicting = effectsOf(burst, 'write')
       .filter(isPressureEviction)
       .map(({ place }) => place.machine);
-    const isTold = {
-      created: () => true,
-      placed: (effect: Effect) => !evicting.includes(podOf(effect)?.spec.nodeName ?? ''),
-      started: (effect: Effect) => this.placed.delete(uidOf(effect)) && !refused.has(uidOf(effect)),
-    }[stage];
-    const all = wave.filter((each) => stageOf(each) === stage && isTold(each));
+    const isSetUp = (effect: Effect) =>
+      this.placed.delete(uidOf(effect)) &&
+      !refused.has(uidOf(effect)) &&
+      !evicting.includes(effect.place.machine);
+    const all = wave.filter(
+      (each) => stageOf(each) === stage && (stage !== 'started' || isSetUp(each)),
+    );
     // A file may have bare pods beside a workload's, and the controllers create only the latter.
     const ofCluster = all.filter(({ actor }) => actor !== 'user');
     const [first, ...others] = ofCluster.length > 0 ? ofCluster : all;

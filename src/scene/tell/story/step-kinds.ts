@@ -26,6 +26,8 @@ const chapterKinds = {
   endpoints: 'endpoints',
   /** An eviction that a budget had refused. */
   retry: 'eviction',
+  /** A kubelet under pressure turns away a pod that was assigned to it. */
+  refusal: 'refusal',
   hold: 'hold',
   unowned: 'unowned',
   daemons: 'daemons',

@@ -151,7 +151,7 @@ export const pressureEviction = defineExplainer({
     const node = shortMachine(group[0].place.machine);
     if (wasRejected(group[0])) {
       const sentence = texts.refused({ node });
-      return yield { sentence, about: texts.aboutRefused(), closeUp: 'change' };
+      return yield { kind: 'refusal', sentence, about: texts.aboutRefused(), closeUp: 'change' };
     }
 
     const evicted = group.filter(({ place }) => place.machine === group[0].place.machine);
