@@ -74,6 +74,7 @@ export function EmbedApp({
       connectToHost(page);
       if (!embed.checkAddress()) return;
       embed.followVisibility();
+
       // The poster shows the scene's own cluster in its initial state, if the build recorded it, and
       // otherwise its outline.
       const shown =
