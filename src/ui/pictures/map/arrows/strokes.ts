@@ -2,7 +2,8 @@
 import type { PodRecord } from '#scene/record/records.ts';
 import { isSameHop } from '#scene/tell/story/diagram.ts';
 import type { Arrow, ElementId } from '#scene/tell/story/story.ts';
-import { beside, lengthOf, partOf, type Line } from '../layout/geometry.ts';
+import { beside, lengthOf, partOf, type Line, type Point } from '../layout/geometry.ts';
+import { hasCrossInHeader } from '../layout/node-layout.ts';
 import { hubId, type Edge, type MapLayout } from '../layout/plan.ts';
 import {
   columnOf,
@@ -95,8 +96,21 @@ function alongToOwnStretch({ edge: { kind, to, line }, isAgainst }: Leg, length:
   return isAgainst ? inside : length - inside;
 }
 
+/** Undefined unless the leg's cross is in its node's header. */
+function lineToHeader(leg: Leg, line: Line): Line | undefined {
+  const node = nodeEndOf(leg);
+  if (!node || !hasCrossInHeader(node) || leg.edge.from.program !== 'kubelet') return undefined;
+
+  const atNode = line.at(leg.isAgainst ? -1 : 0) as Point;
+  const cross = { x: atNode.x, y: node.y + node.headerHeight - crossGap - 1 };
+  return leg.isAgainst ? line.with(-1, cross) : [atNode, cross];
+}
+
 /** A lost message ends where its cross is. */
 function cutShort(line: Line, arrow: Arrow, leg: Leg | undefined): Line {
+  const toHeader = leg && lineToHeader(leg, line);
+  if (toHeader !== undefined) return toHeader;
+
   const length = lengthOf(line);
   // An edge inside one box is too short for a cross beside its end.
   const isAtEnd = arrow.isLostAtEnd === true && leg?.edge.kind !== 'merged';

@@ -5,7 +5,7 @@ import type { Fit, MapContent } from '../content/content.ts';
 import { standing, tileIn } from './control-plane-layout.ts';
 import { clamp, midX, right, topOf, type Line } from './geometry.ts';
 import { insetOf, isPoweredOff, spread } from './plan.ts';
-import type { Band, Column, Frame, Tile } from './plan.ts';
+import type { Band, Box, Column, Frame, Tile } from './plan.ts';
 
 export const minColumns = 3;
 const maxColumns = 16;
@@ -100,6 +100,10 @@ function crossingsOf(place: ColumnPlace, focus: Focus) {
   const lastCrossingX = clamp(place.w - 26, end + agentGap, end + agentGap + 6);
   return { crossingX: end - clamp(place.w * 0.055, 5, 11), lastCrossingX };
 }
+
+/** On a narrow node, a badge hides the kubelet's edge. That edge's cross then goes between the name and the power button. */
+export const hasCrossInHeader = ({ kind, w, crossingX = 0 }: Box): boolean =>
+  kind === 'node' && w < 120 && crossingX >= 44;
 
 export function createColumn(
   place: ColumnPlace,

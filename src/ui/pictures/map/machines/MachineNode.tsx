@@ -26,7 +26,7 @@ import { useMachineLight } from '../light.ts';
 import { chipProcess, nodeState, type NodeState } from './looks.ts';
 import { machineLook, nodeFactsOf, noPowerText, type MachineLook } from './machine-look.ts';
 import type { MapContent } from '../content/content.ts';
-import { cellsOf } from '../layout/node-layout.ts';
+import { cellsOf, hasCrossInHeader } from '../layout/node-layout.ts';
 import type { Box, Column } from '../layout/plan.ts';
 import { TitledWorkerContext, useLayout, useLitAmong } from '../map-context.ts';
 import { headings, notes } from '../texts.ts';
@@ -90,7 +90,7 @@ function placeStatus(
     return { status: whole, place: 'overEdge' } as const;
 
   const status = say(tag.short ?? tag.text);
-  return { status, place: fits(status) ? 'plate' : 'badge' } as const;
+  return { status, place: fits(status) && !hasCrossInHeader(box) ? 'plate' : 'badge' } as const;
 }
 
 function MachineBox({ machine, box }: BoxProps) {
@@ -157,6 +157,7 @@ function MachineBox({ machine, box }: BoxProps) {
             data-thing={`machine:${name}`}
             translate="no"
             data-state={state}
+            data-is-below-badge={place === 'badge' || undefined}
             title={on ? description : `${description} · ${say(noPowerText)}`}
           >
             <b>{titleOf(name, box)}</b>
