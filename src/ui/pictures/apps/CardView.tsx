@@ -10,6 +10,7 @@ import { MarksContext, refsOn, useMarked } from './marks.ts';
 import { useMeasure } from '../measure.ts';
 import { ChipView, PodView, useSpokenLinks } from './pieces.tsx';
 import {
+  barTop,
   compactMarks,
   fitting,
   mark,
@@ -182,7 +183,7 @@ function Bar({
       className={css.bar}
       {...(set.id === '' ? { 'data-planned': marked['data-planned'] } : marked)}
       data-age={set.age}
-      style={{ left: x, width }}
+      style={{ left: x, top: barTop, width }}
       title={words[0]}
     >
       {fitting(words, width + 8, (text) => measure(text, 'small'))}

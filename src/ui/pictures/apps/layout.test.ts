@@ -6,6 +6,7 @@ import { applicationIn } from '#scene/draw/apps/testing/situations.ts';
 import { layOutApps } from './layout.ts';
 import { expectTidyLayout, type } from './testing/tidy-layout.ts';
 import { placeGraph } from './place-graph.ts';
+import { barTop, mark, seatPods, tile } from './shapes.ts';
 
 const { spaces } = deriveGraph(applicationIn('healthy'));
 
@@ -19,6 +20,15 @@ it('keeps the full card of a single workload within a phone', () => {
 it.each(['shop', 'notes', 'blog', 'ticket-shop', 'voting-app'])('lays out %s', (namespace) =>
   expectTidyLayout(spaces.filter(({ name, isSystem }) => isSystem || name === namespace)),
 );
+
+it("leaves a gap between a card's pods and their bar", () => {
+  const bottoms = spaces
+    .flatMap(({ nodes }) => nodes.filter((node) => 'sets' in node))
+    .flatMap((card) => [seatPods(card, 120), seatPods(card, 480)])
+    .flatMap(({ slots, isTiles }) => slots.map(({ y }) => y + (isTiles ? tile.height : mark.size)));
+
+  expect(barTop - Math.max(...bottoms)).toBeGreaterThanOrEqual(4);
+});
 
 it('narrows a row whose boxes all call something', () => {
   const ids = ['a', 'b', 'c', 'd'];

@@ -24,6 +24,8 @@ const pillHeight = 38;
 export const fenceGap = { side: 8, foot: 28 };
 /** A full card's pods go below its name. */
 const podsTop = 46;
+/** A set's bar is below its pods, clear of their outlines. */
+export const barTop = podsTop + tile.height + 4;
 /** A Service's line runs between the name and the pods. */
 export const busTop = 37;
 /** Tiles get wider for their pods' names only while their row stays within this. */
