@@ -31,8 +31,10 @@ import { countReady, isLost } from '#scene/model/facts/verdicts.ts';
 /** The same array for as long as its items are the same, so that the map isn't laid out again. */
 function useSame(items: readonly string[]): readonly string[] {
   const [held, hold] = useState(items);
-  if (!shallow(held, items)) hold(items);
-  return held;
+  if (shallow(held, items)) return held;
+
+  hold(items);
+  return items;
 }
 
 /** The elements that a step, the route tracer or the selection points at. */
@@ -149,9 +151,11 @@ function useRows(held: readonly string[]): readonly Row[] {
 /** A machine keeps its column after it was mentioned, so that columns don't change back and forth. */
 function useRecent(named: readonly string[]): readonly string[] {
   const [recent, setRecent] = useState<readonly string[]>([]);
-  if (named.length > 0 && !recent.includes(named[0] ?? ''))
-    setRecent([...new Set([...named, ...recent])].slice(0, 2));
-  return recent;
+  if (named.length === 0 || recent.includes(named[0] ?? '')) return recent;
+
+  const next = [...new Set([...named, ...recent])].slice(0, 2);
+  setRecent(next);
+  return next;
 }
 
 /** The nodes of the visited pods, and then those of the user's others. */

@@ -68,6 +68,7 @@ export function useLayoutFor(content: MapContent, size: Size, scale: number): Ma
     needsControlPlane,
   };
   const [held, setHeld] = useState(() => ({ ...occasion, fit: chooseFit(content, size, options) }));
+  let shown = held.fit;
 
   const isOtherView = held.view !== occasion.view;
   // A step may show a moment with fewer rows, which is no reason to unfold.
@@ -90,11 +91,10 @@ export function useLayoutFor(content: MapContent, size: Size, scale: number): Ma
       isPlaying: isStepping || isPlaying,
     });
     const isSame = shallow(fit, startsOver ? held.fit : { ...held.fit, top: fit.top });
-    setHeld({ ...occasion, fit: isSame ? held.fit : fit });
+    // React finishes this render before it repeats it, so the old fit would be laid out for nothing.
+    if (!isSame) shown = fit;
+    setHeld({ ...occasion, fit: shown });
   }
 
-  return useMemo(
-    () => layoutMap(content, roomIn(size, held.fit.zoom), held.fit),
-    [content, size, held.fit],
-  );
+  return useMemo(() => layoutMap(content, roomIn(size, shown.zoom), shown), [content, size, shown]);
 }
