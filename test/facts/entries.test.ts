@@ -5,7 +5,7 @@ import { redundantIngress } from '#api/add-ons/ingress.ts';
 import { factsOf } from '#scene/model/facts/facts.ts';
 import { parseAction } from '#scene/tell/story/testing/play.ts';
 import { newRun, shopRun } from '#session/run/opening.ts';
-import { english, open, postgres, workload } from './entries.ts';
+import { open, postgres, workload } from './entries.ts';
 
 it('tells of the shop like any other app, also beside one of the user’s', () => {
   const { bench, after } = open({ ...shopRun(), equipped: false });

@@ -112,6 +112,7 @@ export function describeStop(stop: Stop, others: readonly Stop[]): Sentence | un
     place.kind === 'workload' &&
     stop.failure.kind === 'unused-address' &&
     stop.exited !== undefined;
+
   return joinSentences([
     isOnly ? texts.stopAt() : texts.manyStopAt(),
     describePlace(place, isOnOneNode),

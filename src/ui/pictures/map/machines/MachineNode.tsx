@@ -157,7 +157,7 @@ function MachineBox({ machine, box }: BoxProps) {
             data-thing={`machine:${name}`}
             translate="no"
             data-state={state}
-            data-is-below-badge={place === 'badge' || undefined}
+            data-status-place={place}
             title={on ? description : `${description} · ${say(noPowerText)}`}
           >
             <b>{titleOf(name, box)}</b>
