@@ -60,7 +60,12 @@ test('one command is followed from its first to its last step by Next alone, and
   expect(new Set(told).size, 'no sentence twice').toBe(told.length);
   await expect(page.locator('[data-story-end]')).toBeVisible();
   // After the story, its highlights are gone and the pods are ready.
-  if (terrarium.phone) await terrarium.leaveStory();
+  if (terrarium.phone) {
+    await page.setViewportSize({ width: 844, height: 390 });
+    await expect(page.locator('[data-story-tools]')).toBeInViewport({ ratio: 1 });
+    await terrarium.leaveStory();
+  }
+
   await expect(page.locator('[data-light]')).toHaveCount(0);
   await expect(terrarium.pods('ready', 'default/nginx-')).toHaveCount(3);
 });

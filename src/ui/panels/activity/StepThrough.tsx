@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { ShownStory } from '#session/protocol.ts';
 import { Button } from '../../design/Button.tsx';
-import { useIsWide } from '../../design/wide.ts';
+import { useIsSideways, useIsWide } from '../../design/wide.ts';
 import { useSay } from '../../i18n/say.ts';
 import { leaveStory } from '../../store/commands/story-navigation.ts';
 import { useActivity, usePage, useStory } from '../../store/hooks/use-page.ts';
@@ -21,6 +21,8 @@ export function StepThrough({ told }: { readonly told: ShownStory }) {
   const page = usePage();
   const say = useSay();
   const isWide = useIsWide();
+  // An upright phone's sheet can be too low to spare a line for the footer.
+  const isFooterPinned = useIsSideways() || isWide;
   const { story, isAtEnd } = told;
   const entry = useActivity(({ entries }) => entryOf(entries, story.partOf ?? story.root));
   const prefersMap = useStory(({ picture }) => picture === 'map') && !isWide;
@@ -82,9 +84,9 @@ export function StepThrough({ told }: { readonly told: ShownStory }) {
           {isAtEnd && entry && <NextAction entry={entry} isCaughtUp />}
           {isAtEnd && entry && <NextButton entry={entry} isCaughtUp />}
         </div>
-        {!isWide && links}
+        {!isFooterPinned && links}
       </div>
-      {isWide && links}
+      {isFooterPinned && links}
     </section>
   );
 }
