@@ -177,8 +177,12 @@ function labelOf({ program, name, process, tone, wait, hasPeers, width }: FacePr
 /** What is inside a tile. The smaller the tile, the less it shows. */
 function Face(props: FaceProps) {
   const say = useSay();
-  const { program, tone, wait, width } = props;
+  const { program, tone, text, wait, width, hasPeers } = props;
   const label = labelOf(props, say);
+  const hasState = program === 'etcd' && width >= roleWidth && !props.isAnyInstance;
+  // The other members already say etcd, so what is wrong with this one matters more.
+  const isCrowded =
+    hasState && hasPeers && tone === 'failing' && !fits(`${label} ${say(text)}`, width - 12, true);
 
   return (
     <>
@@ -193,10 +197,8 @@ function Face(props: FaceProps) {
           <Pictogram of={program} size={14} />
         </i>
       )}
-      {label !== undefined && <b>{label}</b>}
-      {program === 'etcd' && width >= roleWidth && !props.isAnyInstance && (
-        <Membership {...props} />
-      )}
+      {label !== undefined && !isCrowded && <b>{label}</b>}
+      {hasState && <Membership {...props} />}
     </>
   );
 }
