@@ -358,6 +358,19 @@ describe('a session', () => {
     });
   });
 
+  it('shows the present after it refuses a command in the past', () => {
+    const driver = started();
+    driver.command({ do: 'power', machine: 'w2-k8s', on: false });
+    driver.pass(1000);
+    driver.control({ control: 'pause' });
+    driver.control({ control: 'seek', toMs: upMs - 1 });
+    expect(driver.scene.get('machine:w2-k8s')).toMatchObject({ on: true });
+
+    expect(driver.command({ do: 'power', machine: 'w2-k8s', on: false }).kind).toBe('refused');
+    expect(driver.frame.nowMs).toBe(driver.frame.endMs);
+    expect(driver.scene.get('machine:w2-k8s')).toMatchObject({ on: false });
+  });
+
   it('marks what a fault leads to, and goes to the next moment', () => {
     const driver = started();
     driver.command({ do: 'power', machine: 'w2-k8s', on: false });
