@@ -12,7 +12,7 @@ import type { MapContent } from '../content/content.ts';
 import { chooseFit, roomIn } from './fit.ts';
 import { bottom, overlap, right, type Rect } from './geometry.ts';
 import { layoutMap } from './layout.ts';
-import { cellsOf } from './node-layout.ts';
+import { cellsOf, hasFreeFoot } from './node-layout.ts';
 import type { MapLayout } from './plan.ts';
 import { columnOf, routeBetween, routeOfCall } from '../motion/routes.ts';
 import { rowsOf, withComing } from '../content/rows.ts';
@@ -697,6 +697,21 @@ describe('who gets the space', () => {
 
   it('keeps the name of a pod with a countdown', () =>
     expect(marksOn([2, 1], { mark: 'ready' }).map(({ name }) => name)).toContain('db-0'));
+});
+
+it.each([
+  { workloads: 0, scrolls: false, hasRoom: true },
+  { workloads: 1, scrolls: false, hasRoom: true },
+  { workloads: 4, scrolls: false, hasRoom: false },
+  { workloads: 25, scrolls: true, hasRoom: false },
+])('a countdown takes two lines only below the last pod: %o', ({ workloads, ...expected }) => {
+  const app = { workloads, replicas: 3, nameLength: 5 };
+  const layout = layOut(contentOf(machinesOf('default'), app), sizes.phone);
+
+  expect({
+    scrolls: layout.rowsHeight > layout.window.h,
+    hasRoom: layout.columns.some((column) => hasFreeFoot(layout, column)),
+  }).toEqual(expected);
 });
 
 describe('routes', () => {

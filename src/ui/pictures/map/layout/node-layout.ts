@@ -3,9 +3,9 @@ import type { MachineRecord } from '#scene/record/records.ts';
 import { showsComponent, type Focus } from '#scene/draw/map/focus.ts';
 import type { Fit, MapContent } from '../content/content.ts';
 import { standing, tileIn } from './control-plane-layout.ts';
-import { clamp, midX, right, topOf, type Line } from './geometry.ts';
+import { bottom, clamp, midX, overlap, right, topOf, type Line } from './geometry.ts';
 import { insetOf, isPoweredOff, spread } from './plan.ts';
-import type { Band, Box, Column, Frame, Tile } from './plan.ts';
+import type { Band, Box, Column, Frame, MapLayout, Tile } from './plan.ts';
 
 export const minColumns = 3;
 const maxColumns = 16;
@@ -104,6 +104,15 @@ function crossingsOf(place: ColumnPlace, focus: Focus) {
 /** On a narrow node, a badge hides the kubelet's edge. That edge's cross then goes between the name and the power button. */
 export const hasCrossInHeader = ({ kind, w, crossingX = 0 }: Box): boolean =>
   kind === 'node' && w < 120 && crossingX >= 44;
+
+const wrappedCountdownHeight = 30;
+
+/** Whether a countdown can take two lines at the column's foot. Rows that scroll can bring any pod there. */
+export function hasFreeFoot({ rows, rowsHeight, window }: MapLayout, column: Column): boolean {
+  const foot = { ...column, y: bottom(column) - wrappedCountdownHeight, h: wrappedCountdownHeight };
+  const isCovered = rows.some(({ marks }) => marks.some((mark) => overlap(mark, foot) > 0));
+  return rowsHeight <= window.h && !isCovered;
+}
 
 export function createColumn(
   place: ColumnPlace,

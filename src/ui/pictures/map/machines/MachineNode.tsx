@@ -4,7 +4,7 @@ import { memo, use } from 'react';
 import { ViewportPortal, type Node, type NodeProps } from '@xyflow/react';
 import { Check, Database, Minus, Power } from 'lucide-react';
 import { useShallow } from 'zustand/shallow';
-import type { MachineRecord } from '#scene/record/records.ts';
+import type { MachineRecord, WaitRecord } from '#scene/record/records.ts';
 import { shortMachine } from '#scene/record/names.ts';
 import { controlPlaneId } from '#scene/draw/map/focus.ts';
 import { machineElementId } from '#scene/tell/story/story.ts';
@@ -26,7 +26,7 @@ import { useMachineLight } from '../light.ts';
 import { chipProcess, nodeState, type NodeState } from './looks.ts';
 import { machineLook, nodeFactsOf, noPowerText, type MachineLook } from './machine-look.ts';
 import type { MapContent } from '../content/content.ts';
-import { cellsOf, hasCrossInHeader } from '../layout/node-layout.ts';
+import { cellsOf, hasCrossInHeader, hasFreeFoot } from '../layout/node-layout.ts';
 import type { Box, Column } from '../layout/plan.ts';
 import { TitledWorkerContext, useLayout, useLitAmong } from '../map-context.ts';
 import { headings, notes } from '../texts.ts';
@@ -168,17 +168,7 @@ function MachineBox({ machine, box }: BoxProps) {
               <small className={css.overEdge}>{status}</small>
             </OverEdges>
           )}
-          {wait !== undefined && !isInTitle && (
-            <OverEdges box={box} machine={name} place={isColumn(box) ? 'foot' : 'edge'}>
-              <Countdown
-                wait={wait}
-                isWrapped={isColumn(box) && box.w < 140}
-                isBrief={!isColumn(box) && box.w < 112}
-                hasSkip={box.w >= skipWidth}
-                className={css.badge}
-              />
-            </OverEdges>
-          )}
+          {wait !== undefined && !isInTitle && <MachineCountdown box={box} wait={wait} />}
           {wait === undefined && place === 'badge' && (
             <OverEdges box={box} machine={name}>
               <span className={css.badge} data-tone={tag?.tone} title={status}>
@@ -239,10 +229,24 @@ function Eviction({ column }: { readonly column: Column }) {
   if (column.w >= 100)
     return <Countdown wait={wait} hasSkip={column.w >= skipWidth} className={css.eviction} />;
 
-  // Its second line reaches into the rows, which lie above the box.
+  return <MachineCountdown box={column} wait={wait} />;
+}
+
+/** In a narrow box, its words take a second line. Where that would cover something, only the time is left. */
+function MachineCountdown({ box, wait }: { readonly box: Box; readonly wait: WaitRecord }) {
+  const layout = useLayout();
+  const isNarrow = box.w < (isColumn(box) ? 140 : 112);
+  const isWrapped = isNarrow && isColumn(box) && hasFreeFoot(layout, box);
+
   return (
-    <OverEdges box={column} machine={column.machines[0]} place="foot">
-      <Countdown wait={wait} isWrapped hasSkip={false} className={css.badge} />
+    <OverEdges box={box} machine={box.machines[0]} place={isColumn(box) ? 'foot' : 'edge'}>
+      <Countdown
+        wait={wait}
+        isWrapped={isWrapped}
+        isBrief={isNarrow && !isWrapped}
+        hasSkip={box.w >= skipWidth}
+        className={css.badge}
+      />
     </OverEdges>
   );
 }
