@@ -23,6 +23,8 @@ it.each([
   [ha(), undefined],
   [ha().powerOff('m3'), undefined],
   [ha().powerOff('m2', 'm3'), "etcd has no quorum, so the cluster can't store any change."],
+  [ha().powerOff('m1', 'm2', 'm3'), "etcd is down, so the cluster can't store changes."],
+  [cluster().controlPlane().powerOff('m1'), "etcd is down, so the cluster can't store changes."],
   [withoutLoop('kube-scheduler'), 'No scheduler is active.'],
   [withoutLoop('kube-apiserver'), 'No API server can store a change.'],
 ])('names the most basic part of the control plane that is down: %#', (base, title) => {
@@ -33,6 +35,9 @@ it('says why a lost worker has no countdown, and only then', () => {
   expect(titleOf(ha().powerOff('w1'))).toBeUndefined();
   expect(titleOf(ha().powerOff('w1', 'm2', 'm3'))).toBe(
     "Without an etcd quorum, Kubernetes can't notice losing w1.",
+  );
+  expect(titleOf(cluster().controlPlane().powerOff('w1', 'm1'))).toBe(
+    "etcd is down, so Kubernetes can't notice losing w1.",
   );
   expect(titleOf(withoutLoop('kube-controller-manager').powerOff('w1'))).toBe(
     'No controller manager is active to notice losing w1.',

@@ -1,7 +1,7 @@
 // The title while a part of the cluster is down and no countdown runs. It's computed from the drawn
 // moment, so it holds for any order of faults.
 import { defineTexts, type Sentence } from '#text/text.ts';
-import { describeComponents } from '#scene/model/facts/control-plane.ts';
+import { describeComponents, describeEtcd } from '#scene/model/facts/control-plane.ts';
 import { isLost } from '#scene/model/facts/verdicts.ts';
 import { shortList, shortMachine } from '#scene/record/names.ts';
 import { machineFacts, type SceneState } from '../store/mirror/scene-store.ts';
@@ -10,6 +10,7 @@ import { countServingPods } from './running-title.ts';
 const texts = defineTexts('outage-title', {
   noQuorum: "etcd has no quorum, so the cluster can't store any change.",
   unnoticedWithoutQuorum: "Without an etcd quorum, Kubernetes can't notice losing {{names, and}}.",
+  unnoticedWithoutEtcd: "etcd is down, so Kubernetes can't notice losing {{names, and}}.",
   unnoticedWithoutLoop: 'No controller manager is active to notice losing {{names, and}}.',
   notReady: { one: '{{names}} is NotReady.', other: '{{names, and}} are NotReady.' },
   survived: '{{name}} is answering requests without {{names, and}}.',
@@ -33,7 +34,7 @@ const listed = (nodes: readonly string[]) => ({
 /** Why a lost worker has no countdown: the controller manager, which would run it, can't act. */
 export function describeUnnoticed(scene: SceneState): Sentence | undefined {
   const facts = machineFacts(scene);
-  const { state } = facts.etcd;
+  const { state, together } = facts.etcd;
   if (state === 'absent' || state === 'electing') return undefined;
   if (facts.activeInstance('kube-controller-manager') !== undefined) return undefined;
 
@@ -42,15 +43,20 @@ export function describeUnnoticed(scene: SceneState): Sentence | undefined {
   );
   if (workers.length === 0) return undefined;
 
-  const text = state === 'led' ? texts.unnoticedWithoutLoop : texts.unnoticedWithoutQuorum;
+  if (state === 'led') return texts.unnoticedWithoutLoop(listed(workers));
+
+  const text = together.length === 0 ? texts.unnoticedWithoutEtcd : texts.unnoticedWithoutQuorum;
   return text(listed(workers));
 }
 
 /** The most basic part that is down. Undefined for a real cluster's control plane, which we can't see. */
 function describeControlPlane(scene: SceneState): Sentence | undefined {
   const facts = machineFacts(scene);
-  if (facts.etcd.state === 'no-majority') return texts.noQuorum();
-  return facts.etcd.state === 'led' ? describeComponents(facts)?.sentence : undefined;
+  const { state, together } = facts.etcd;
+  if (state === 'no-majority')
+    return together.length === 0 ? describeEtcd(facts).sentence : texts.noQuorum();
+
+  return state === 'led' ? describeComponents(facts)?.sentence : undefined;
 }
 
 function describeLostNodes(scene: SceneState): Sentence | undefined {
