@@ -55,6 +55,40 @@ test('a lost master leads with its consequence, and each row can be tried', asyn
   await expect(row('kubectl')).toHaveAttribute('data-state', 'stopped');
 });
 
+for (const language of ['en', 'ko'])
+  test(`every chapter stays in view, after an Apply and with the only master off: ${language} @long`, async ({
+    page,
+    terrarium,
+  }) => {
+    const expectChapters = async (count: number) => {
+      await expect(page.locator(`[data-chapter-number="${count}"]`)).toBeInViewport({ ratio: 1 });
+      await expect(page.locator('[data-replay]')).toBeHidden();
+
+      // The entry's heading is sticky, so a chapter that has scrolled below it is still in the viewport.
+      await expect
+        .poll(() =>
+          page.locator('[data-chapter-number="1"]').evaluate((line) => {
+            const { x, y } = line.getBoundingClientRect();
+            return line.contains(document.elementFromPoint(x + 20, y + 4));
+          }),
+        )
+        .toBe(true);
+    };
+
+    await terrarium.open(`?preset=default&lang=${language}`);
+    await terrarium.up();
+    await page.locator('[data-choice="apply"]').click();
+    await expect(page.locator('[data-suggestion="fail"]')).toBeVisible();
+    await expectChapters(6);
+
+    // Faults within a second would share an entry.
+    await page.locator('[data-power="w2-k8s"]').click();
+    await expect(page.locator('[data-expanded="true"] [data-cost]')).toContainText(/failed|실패/);
+    await page.locator('[data-power="m-k8s"]').click();
+    await expect(page.locator('[data-ability="placing"]')).toHaveAttribute('data-state', 'stopped');
+    await expectChapters(3);
+  });
+
 for (const [kind, address] of [
   ['a task', '#task=nobody-answers:5'],
   ['an incident @long', '#lesson=locked-out'],
