@@ -279,9 +279,8 @@ test.describe('by hand', () => {
 
     await deleteAndReload(1);
     await page.locator('[data-restart-step]').click();
-    await page.waitForFunction(
-      () => localStorage.getItem('terrarium.progress')?.includes('head -1') === false,
-    );
+    await expect(page.locator('[data-earlier-work]')).toHaveText('Restore 1 earlier action');
+    await expect(terrarium.terminal).not.toContainText('deleted');
     await deleteAndReload(2);
     await expect(page.locator('[data-seen]')).toBeVisible({ timeout: 30_000 });
     // The new pods now exist immediately. Only the checker's saved state records that they're new.
