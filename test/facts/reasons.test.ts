@@ -1,6 +1,9 @@
 // Each of these sentences gives a reason. It must appear where the reason holds, and nowhere else.
 import { expect, it } from 'vitest';
 import type { Workbench } from '#scene/draw/apps/testing/workbench.ts';
+import { whyNotServing } from '#scene/model/abilities/api.ts';
+import { judgeServing } from '#scene/model/abilities/serving.ts';
+import { factsOf } from '#scene/model/facts/facts.ts';
 import { parseAction } from '#scene/tell/story/testing/play.ts';
 import { newRun } from '#session/run/opening.ts';
 import { english, open, postgres, workload } from './entries.ts';
@@ -87,7 +90,7 @@ it('tells the data that a full disk has cost, and that the kubelet rejects the n
       "rows": [
         "db: Started again without its data The data of db wasn’t on a persistent volume, and is lost. A PersistentVolumeClaim would keep it. On local storage, the pod then waits for its node. Back up the data first, because this change replaces the pod.",
       ],
-      "told": "You nearly filled the disk on w3 with a 50 GB file. The kubelet on w3 evicts db-0 to free up resources. The controllers create db-0. The scheduler assigns db-0 to w3. The kubelet on w1 sets up db-0. The kubelet on w3 rejects new pods, which then show as Evicted. The kubelet on w3 reports DiskPressure.",
+      "told": "You nearly filled the disk on w3 with a 50 GB file. The kubelet on w3 evicts db-0 to free up resources. The controllers create db-0. The scheduler assigns db-0 to w3. The kubelet on w3 rejects new pods, which then show as Evicted. The kubelet on w1 sets up db-0. The kubelet on w3 reports DiskPressure.",
     }
   `);
 });
@@ -102,4 +105,29 @@ it('counts an app as down from its first failed lookups, long before its pod is 
   after(15, 'kubectl expose deploy api --port=8080; kubectl expose deploy ui --port=8080');
   after(3, 'traffic ui.default:8080 5');
   expect(after(100, 'cut w1-k8s m-k8s').rows).toEqual([expect.stringContaining('(1:40 so far)')]);
+});
+
+it('blames a slow disk for an API server only if that is its own, or the leader’s', () => {
+  const bench = openApp('ha', 'hello');
+  const application = () => bench.live.scene.snapshot(bench.live.nowMs).application();
+  const masters = ['m1-k8s', 'm2-k8s', 'm3-k8s'];
+  for (const machine of masters) readAfter(bench, 1, `{do: fsync, machine: ${machine}, ms: 500}`);
+
+  const { etcd } = factsOf(application());
+  const [follower = ''] = masters.filter((each) => each !== etcd.leader);
+  const blamed = whyNotServing(application(), follower).filter(({ kind }) => kind === 'slow-disk');
+  expect(new Set(blamed.map(({ machine }) => machine))).toEqual(new Set([follower, etcd.leader]));
+});
+
+it.each([
+  ['w2-k8s', true],
+  ['docker.io', false],
+])('doubts the app’s answers for a lossy link from w1 to %s: %s', (other, isBlamed) => {
+  const rule = `{kind: lossy, from: [w1-k8s], to: [${other}], probability: 0.01}`;
+  const bench = openApp('default', 'hello');
+  readAfter(bench, 0.1, `{do: fault, name: lossy, rule: ${rule}}`);
+
+  const standing = judgeServing(bench.live.scene.snapshot(bench.live.nowMs).application());
+  expect(standing?.state).toBe('unknown');
+  expect(standing?.causes.length).toBe(isBlamed ? 1 : 0);
 });

@@ -307,6 +307,10 @@ function asBirth(
 function precedes({ beats }: Birth, step: NumberedStep): boolean {
   if (isTrip(step)) return step.atMs < beats[0].toMs + atOnceMs;
   if (['stop', 'hold'].includes(chapterKindOf(step))) return step.atMs < beats[0].fromMs;
+
+  // One kubelet's refusal is the reason why another sets up the replacement.
+  const started = beats.find(({ stage }) => stage === 'started');
+  if (step.kind === 'refusal' && started !== undefined) return step.atMs < started.fromMs;
   return step.atMs < (beats[1] ?? beats[0]).fromMs;
 }
 
