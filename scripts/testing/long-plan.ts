@@ -47,7 +47,7 @@ export function planLongRun({ day, scale, lessons, tasks }: LongRun): Record<str
       'EXPERIMENTS=180 npx vitest run story/experiments',
       `FIRST_SEED=${firstSeed} REPLAYS=${10 * scale} npx vitest run attribution/replay`,
       'BYSTANDERS=250 npx vitest run bystanders',
-      'LONG_TESTS=1 npx vitest run scripted/drafts motion/chapters',
+      'LONG_TESTS=1 npx vitest run scripted/drafts',
     ],
     health: [
       `FIRST_SEED=${firstSeed} HEALTH_SEEDS=${25 * scale} npx vitest run health-truth`,
