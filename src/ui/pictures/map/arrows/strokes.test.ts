@@ -14,7 +14,7 @@ import { routeArrows } from './strokes.ts';
 const [kubelet, server] = ['part:w2-k8s/kubelet', 'part:m1-k8s/kube-apiserver'];
 const discRadius = 8;
 
-it.each([true, false])("on a phone, a cross is below its node's badge (power: %s)", (isOn) => {
+function layOutOnPhone(isOn: boolean) {
   const machines = createTopology('ha', {}).machines.map((plan): MachineRecord => ({
     table: 'machine',
     id: `machine:${plan.name}`,
@@ -24,7 +24,18 @@ it.each([true, false])("on a phone, a cross is below its node's badge (power: %s
     ...plan,
   }));
   const [drawn, pane] = [content(machines, []), { width: 380, height: 420 }];
-  const layout = layoutMap(drawn, roomIn(pane, 1), chooseFit(drawn, pane));
+  return layoutMap(drawn, roomIn(pane, 1), chooseFit(drawn, pane));
+}
+
+it('gives an arrow one route, even if it is both lit and labeled', () => {
+  const stage = { layout: layOutOnPhone(true), podsByElementId: new Map(), scrollY: 0 };
+  const arrow = { text: verbatim(''), lost: false, from: kubelet, to: server } as const;
+  const diagram = { lit: [{ chapter: undefined, arrows: [arrow] }], labeled: [arrow], faint: [] };
+  expect(routeArrows(diagram, stage)).toHaveLength(1);
+});
+
+it.each([true, false])("on a phone, a cross is below its node's badge (power: %s)", (isOn) => {
+  const layout = layOutOnPhone(isOn);
   const node = columnOf(layout, 'w2-k8s')!;
 
   const lost = { text: verbatim(''), lost: true };

@@ -196,7 +196,7 @@ export function routeArrows({ lit, faint, labeled }: Diagram, stage: Stage): rea
   const bright = [...labeled, ...lit.flatMap(({ arrows }) => arrows)];
   const all = [...bright, ...faint];
   const drawn = all
-    .filter((arrow) => all.find((each) => isSameHop(each, arrow)) === arrow)
+    .filter((arrow, at) => all.findIndex((each) => isSameHop(each, arrow)) === at)
     .filter(onFewWorkers(layout, all))
     .map((arrow) => {
       const legs = legsBetween(layout, arrow.from, arrow.to);
