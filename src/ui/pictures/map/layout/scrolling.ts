@@ -2,7 +2,7 @@
 // distances from the top of the first row.
 import type { PodRecord } from '#scene/record/records.ts';
 import { bottom } from './geometry.ts';
-import type { MapLayout } from './plan.ts';
+import type { MapLayout, PlacedRow } from './plan.ts';
 
 type Rows = Pick<MapLayout, 'rows' | 'window'>;
 
@@ -25,6 +25,13 @@ export function viewAt({ rows, window }: Rows, scrollY: number) {
     above: rows.filter((row) => bottom(row) <= top),
     below: rows.filter((row) => bottom(row) > end),
   };
+}
+
+/** The first row with pods, if it's out of view until the rows scroll, which leaves the nodes looking empty. */
+export function hiddenFirstPods(layout: Rows): PlacedRow | undefined {
+  const first = layout.rows.find(({ marks }) => marks.length > 0);
+  const shownEnd = layout.window.y + viewAt(layout, 0).height;
+  return first !== undefined && first.y >= shownEnd ? first : undefined;
 }
 
 /** Whether the row of one of these pods is out of view. */

@@ -16,7 +16,7 @@ import { isFailing } from '../content/rows.ts';
 import { Reserved } from './Reserved.tsx';
 import { RowView, type RowOptions } from './Rows.tsx';
 import { TrayView } from './Tray.tsx';
-import { stopFor, viewAt } from '../layout/scrolling.ts';
+import { hiddenFirstPods, stopFor, viewAt } from '../layout/scrolling.ts';
 import { headings } from '../texts.ts';
 import { Arrows } from '../arrows/Arrows.tsx';
 import { LoosePod } from './Pods.tsx';
@@ -61,14 +61,19 @@ function useReveal(
   }, [scroller, most, least, isHeldStill]);
 }
 
-/** The rows scroll only to what the user has changed, opened or pointed at. The latest of those wins. */
+/**
+ * The rows scroll only as far as their first pods, or to what the user has changed, opened or pointed
+ * at. The latest of those wins.
+ */
 function useFollowUser(scroller: React.RefObject<HTMLElement | null>, content: MapContent): void {
   const layout = useLayout();
   const changedRows = useFocus((state) => state.changedRows);
   const pods = new Set(podsAmong(usePage().scene.state, usePointedAt()));
   const changed = layout.rows.filter(({ row }) => changedRows.includes(row.elementId));
   const lit = layout.rows.filter(({ row }) => row.pods.some((pod) => pods.has(pod)));
+  const first = hiddenFirstPods(layout);
 
+  useReveal(scroller, first === undefined ? [] : [first]);
   useReveal(scroller, changed);
   useReveal(scroller, subjectRows(layout, content));
   useReveal(scroller, lit.length === 1 ? lit : []);
