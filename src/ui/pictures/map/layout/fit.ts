@@ -138,20 +138,25 @@ function fold(content: MapContent, size: Size, full: Fit, options: FitOptions): 
     : { ...second, ...lean };
 }
 
-/** If even a folded control plane leaves no room for a few rows, the lane goes, and then the agents. */
-function omitForRows(content: MapContent, size: Size, fit: Fit): Fit {
+/**
+ * If even a folded control plane leaves no room for a few rows, the lane goes, and then the agents.
+ * A story's arrows need both, so they stay for as long as all the rows fit.
+ */
+function omitForRows(content: MapContent, size: Size, fit: Fit, { current }: FitOptions): Fit {
   if (fit.controlPlane !== 'folded') return fit;
 
   const bare = { ...content, rows: [], details: undefined, hasVisitors: true };
+  const all = current?.omits === undefined ? measureRows(content, size, fit).all : Infinity;
+  const needed = clamp(all, minWindowHeight, rowsRoom.least);
   const fits: readonly Fit[] = [fit, { ...fit, omits: 'lane' }];
-  const roomy = fits.find((each) => measureRows(bare, size, each).room >= rowsRoom.least);
+  const roomy = fits.find((each) => measureRows(bare, size, each).room >= needed);
   return roomy ?? { ...fit, omits: 'lane-and-agents' };
 }
 
 /** How to draw the map in a pane of `size` CSS pixels. Rows that still don't fit will scroll. */
 export function chooseFit(content: MapContent, size: Size, options: FitOptions = {}): Fit {
   const folded = fold(content, size, chooseSize(content, size, options), options);
-  const lean = options.isFreePlay === true ? omitForRows(content, size, folded) : folded;
+  const lean = options.isFreePlay === true ? omitForRows(content, size, folded, options) : folded;
   const fit = handOutHeight(content, roomIn(size, lean.zoom), lean, options);
   if (options.isComposed !== true || content.focus.only === undefined) return fit;
 

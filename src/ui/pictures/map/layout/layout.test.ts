@@ -16,7 +16,7 @@ import { cellsOf, hasFreeFoot } from './node-layout.ts';
 import type { MapLayout } from './plan.ts';
 import { columnOf, routeBetween, routeOfCall } from '../motion/routes.ts';
 import { rowsOf, withComing } from '../content/rows.ts';
-import { hiddenFirstPods, isScrolledAway, stopFor, viewAt } from './scrolling.ts';
+import { isScrolledAway, stopFor, viewAt } from './scrolling.ts';
 import { content as plainContent, object, ownedBy, pod, service } from '../testing/literals.ts';
 import { measure } from './wrap.ts';
 
@@ -499,17 +499,6 @@ describe('who gets the space', () => {
       expect(ends).toContain(Math.min(shownEnd, layout.rowsHeight));
       expect(shownEnd).toBeGreaterThanOrEqual(end);
     }
-  });
-
-  it('finds the first pods when only their heading has room', () => {
-    const app = { workloads: 1, replicas: 4, nameLength: 5 };
-    const layout = layOut(contentOf(machinesOf('default'), app), size);
-    const first = layout.rows.find(({ heading }) => heading === undefined)!;
-    const end = bottom(first) - layout.window.y;
-    const withWindow = (h: number) => ({ ...layout, window: { ...layout.window, h } });
-
-    expect(hiddenFirstPods(withWindow(end - 5))).toBe(first);
-    expect(hiddenFirstPods(withWindow(end))).toBeUndefined();
   });
 
   it('folds the control plane for the cards that a rollout of many pods will need', () => {

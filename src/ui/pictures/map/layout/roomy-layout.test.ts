@@ -7,6 +7,7 @@ import { content, object, ownedBy, pod, service } from '../testing/literals.ts';
 import { chooseFit, roomIn } from './fit.ts';
 import { bottom, overlap } from './geometry.ts';
 import { layoutMap } from './layout.ts';
+import { viewAt } from './scrolling.ts';
 import { measure } from './wrap.ts';
 
 const machines = createTopology('ha', {}).machines.map((plan): MachineRecord => ({
@@ -154,4 +155,25 @@ it("without the height for a tray, only kubectl's edge meets the load balancer's
 
   expect(fit.hasTray).toBeUndefined();
   expect(atSide.map(({ from }) => from.machine)).toEqual(['laptop']);
+});
+
+const sidewaysPhone = { width: 446, height: 306 };
+
+it("keeps the lane for a first app's arrows on a sideways phone, and gives it up for more rows", () => {
+  const first = hello([1, 2, 3]);
+  const more = { ...first, rows: [...first.rows, ...rowsOf([pod('debug', 'w1-k8s')], [])] };
+  const current = chooseFit(more, sidewaysPhone, { isFreePlay: true });
+
+  expect(chooseFit(first, sidewaysPhone, { isFreePlay: true }).omits).toBeUndefined();
+  expect(current.omits).toBe('lane');
+  // A step may show a moment with fewer rows, which mustn't move the machines.
+  expect(chooseFit(first, sidewaysPhone, { isFreePlay: true, current }).omits).toBe('lane');
+});
+
+it('cuts a row rather than show only its heading', () => {
+  const { layout, row } = layOut(sidewaysPhone, [1, 1, 2, 2, 3], 5);
+  const window = { ...layout.window, h: row.h + 4 };
+
+  expect(bottom(row)).toBeGreaterThan(bottom(window));
+  expect(viewAt({ ...layout, window }, 0)).toMatchObject({ height: window.h, below: [row] });
 });

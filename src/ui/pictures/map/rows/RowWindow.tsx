@@ -10,13 +10,14 @@ import { Dots } from '../motion/Dots.tsx';
 import { KeptConnections } from '../motion/KeptConnections.tsx';
 import { bottom, clamp, styleOf } from '../layout/geometry.ts';
 import { markerHeight } from '../layout/layout.ts';
+import { measure } from '../layout/wrap.ts';
 import { useLayout } from '../map-context.ts';
 import type { MapLayout, PlacedRow } from '../layout/plan.ts';
 import { isFailing } from '../content/rows.ts';
 import { Reserved } from './Reserved.tsx';
 import { RowView, type RowOptions } from './Rows.tsx';
 import { TrayView } from './Tray.tsx';
-import { hiddenFirstPods, stopFor, viewAt } from '../layout/scrolling.ts';
+import { stopFor, viewAt } from '../layout/scrolling.ts';
 import { headings } from '../texts.ts';
 import { Arrows } from '../arrows/Arrows.tsx';
 import { LoosePod } from './Pods.tsx';
@@ -61,19 +62,14 @@ function useReveal(
   }, [scroller, most, least, isHeldStill]);
 }
 
-/**
- * The rows scroll only as far as their first pods, or to what the user has changed, opened or pointed
- * at. The latest of those wins.
- */
+/** The rows scroll only to what the user has changed, opened or pointed at. The latest of those wins. */
 function useFollowUser(scroller: React.RefObject<HTMLElement | null>, content: MapContent): void {
   const layout = useLayout();
   const changedRows = useFocus((state) => state.changedRows);
   const pods = new Set(podsAmong(usePage().scene.state, usePointedAt()));
   const changed = layout.rows.filter(({ row }) => changedRows.includes(row.elementId));
   const lit = layout.rows.filter(({ row }) => row.pods.some((pod) => pods.has(pod)));
-  const first = hiddenFirstPods(layout);
 
-  useReveal(scroller, first === undefined ? [] : [first]);
   useReveal(scroller, changed);
   useReveal(scroller, subjectRows(layout, content));
   useReveal(scroller, lit.length === 1 ? lit : []);
@@ -153,8 +149,12 @@ interface MarkerProps {
   readonly onClick: () => void;
 }
 
+/** The width of a marker's arrow and padding. */
+const markerFrame = 28;
+
 function Marker({ rows, edge, onClick }: MarkerProps) {
   const say = useSay();
+  const { side } = useLayout().fit;
   const hidden = rows
     .map(({ row }) => row)
     .filter((row) => row.kind !== 'namespace' || row.pods.length > 0);
@@ -162,6 +162,11 @@ function Marker({ rows, edge, onClick }: MarkerProps) {
 
   const Arrow = edge === 'above' ? ArrowUp : ArrowDown;
   const notReady = hidden.filter((row) => isFailing(row) || row.ready < (row.desired ?? 0)).length;
+  const count = say(headings.hiddenRows({ count: hidden.length }));
+  const whole = notReady > 0 ? `${count}, ${say(headings.notReady({ count: notReady }))}` : count;
+  // Past the labels, it would cover the first node's countdown. Its color still says the rest.
+  const fits = measure(whole, true) + markerFrame <= side;
+
   return (
     <button
       type="button"
@@ -170,11 +175,12 @@ function Marker({ rows, edge, onClick }: MarkerProps) {
       data-hidden-rows={edge}
       data-failing={hidden.some(isFailing)}
       data-waiting={notReady > 0}
+      title={whole}
+      aria-label={whole}
       onClick={onClick}
     >
       <Arrow size={12} strokeWidth={2.5} aria-hidden="true" />
-      {say(headings.hiddenRows({ count: hidden.length }))}
-      {notReady > 0 && `, ${say(headings.notReady({ count: notReady }))}`}
+      {fits ? whole : count}
     </button>
   );
 }
