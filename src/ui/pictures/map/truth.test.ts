@@ -86,7 +86,7 @@ const sampled = await fc.sample(
     panes: fc.array(
       fc.record({
         width: fc.integer({ min: 340, max: 1300 }),
-        height: fc.integer({ min: 360, max: 1000 }),
+        height: fc.integer({ min: 300, max: 1000 }),
       }),
       { minLength: 4, maxLength: 4 },
     ),

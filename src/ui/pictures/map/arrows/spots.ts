@@ -27,6 +27,7 @@ const costs = {
   litLine: 36,
   faintLine: 4,
   atSide: 300,
+  onRim: 700,
   wire: 24,
   otherMachine: 24,
 };
@@ -112,7 +113,18 @@ export function spotsAtCorners(actor: Rect, w: number, size: number): readonly S
       xs.slice(0, 2).map((x) => ({ x, y, w, h: size, cost: costs.atSide + along })),
     );
 
-  return [...corners, ...sides];
+  // On a small phone, other numbers may have taken all the corners and sides of a folded master.
+  const rims = samplesOf(
+    [
+      { x: actor.x, y: 0 },
+      { x: right(actor) - w, y: 0 },
+    ],
+    sampleStep,
+  )
+    .filter(({ along }) => along <= maxDistance)
+    .flatMap(({ x, along }) => ys.map((y) => ({ x, y, w, h: size, cost: costs.onRim + along })));
+
+  return [...corners, ...sides, ...rims];
 }
 
 /** Whether a piece of a line runs down between a spot and the point that it's about. */
