@@ -1,5 +1,5 @@
 // The map's own words.
-import { defineTexts } from '#text/text.ts';
+import { defineText, defineTexts } from '#text/text.ts';
 
 export const headings = defineTexts('map.row', {
   etcd: 'etcd',
@@ -110,6 +110,9 @@ export const countdowns = defineTexts('map.countdown', {
   'pull-backoff': 'retry in {{time}}',
   termination: 'SIGKILL in {{time}}',
 });
+
+/** The one countdown whose words can be too long for a phone's machines. */
+export const shortNotReady = defineText('map.shortNotReady', 'NotReady ~{{time}}');
 
 /** Why a call stopped. */
 export const failures = defineTexts('map.failure', {

@@ -232,18 +232,17 @@ function Eviction({ column }: { readonly column: Column }) {
   return <MachineCountdown box={column} wait={wait} />;
 }
 
-/** In a narrow box, its words take a second line. Where that would cover something, only the time is left. */
+/** In a narrow column, its words take a second line, unless that would cover something. */
 function MachineCountdown({ box, wait }: { readonly box: Box; readonly wait: WaitRecord }) {
   const layout = useLayout();
-  const isNarrow = box.w < (isColumn(box) ? 140 : 112);
-  const isWrapped = isNarrow && isColumn(box) && hasFreeFoot(layout, box);
+  const isWrapped = isColumn(box) && box.w < 140 && hasFreeFoot(layout, box);
 
   return (
     <OverEdges box={box} machine={box.machines[0]} place={isColumn(box) ? 'foot' : 'edge'}>
       <Countdown
         wait={wait}
         isWrapped={isWrapped}
-        isBrief={isNarrow && !isWrapped}
+        room={isWrapped ? Infinity : box.w - 6}
         hasSkip={box.w >= skipWidth}
         className={css.badge}
       />

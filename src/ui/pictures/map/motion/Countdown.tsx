@@ -8,7 +8,8 @@ import { useLanguage } from '../../../i18n/set-up.ts';
 import { rankScene, machineFacts, type SceneState } from '../../../store/mirror/scene-store.ts';
 import { minSkipMs, skipWait } from '../../../store/commands/skip-wait.ts';
 import { useLesson, usePage, useRun, useScene } from '../../../store/hooks/use-page.ts';
-import { countdowns, overdue } from '../texts.ts';
+import { measure } from '../layout/wrap.ts';
+import { countdowns, overdue, shortNotReady } from '../texts.ts';
 import { togetherMs } from '../content/timers.ts';
 import css from '../map.module.css';
 
@@ -64,6 +65,8 @@ interface PillProps {
   readonly wait: WaitRecord;
   /** Shows only the time and a sign of what happens then. The words are its title. */
   readonly isBrief?: boolean;
+  /** The width that its words may take. It gets shorter ones if it has to, or else is brief. */
+  readonly room?: number;
   /** Its words take two lines. */
   readonly isWrapped?: boolean;
   /** Whether there is room for a Skip button. */
@@ -88,19 +91,33 @@ export function useCountdownWords(wait: WaitRecord) {
   const leftMs = useLeftMs(wait);
   const time = timeLeft(leftMs, useLanguage());
   const isOverdue = leftMs === 0 && (reason === 'lease' || reason === 'node-heartbeat');
-  return { time, words: say(isOverdue ? overdue[reason]() : countdowns[reason]({ time })) };
+  const words = say(isOverdue ? overdue[reason]() : countdowns[reason]({ time }));
+  return { time, words, isOverdue };
+}
+
+/** The longest words that fit. It measures the whole wait's, so that they don't change on the way. */
+function useFormFor({ reason, sinceMs, untilMs }: WaitRecord, room: number) {
+  const say = useSay();
+  const time = timeLeft(untilMs - sinceMs, useLanguage());
+  const fits = (words: string) => measure(words, true) <= room;
+
+  if (fits(say(countdowns[reason]({ time })))) return 'whole';
+  return reason === 'node-heartbeat' && fits(say(shortNotReady({ time }))) ? 'short' : 'time';
 }
 
 export function Countdown({
   wait,
   isBrief = false,
+  room = Infinity,
   isWrapped = false,
   hasSkip = false,
   className = css.countdown,
   style,
 }: PillProps) {
-  const { time, words } = useCountdownWords(wait);
-  const Sign = isBrief ? signs[wait.reason] : undefined;
+  const say = useSay();
+  const { time, words, isOverdue } = useCountdownWords(wait);
+  const form = useFormFor(wait, isBrief ? 0 : room);
+  const Sign = form === 'time' ? signs[wait.reason] : undefined;
 
   return (
     <span
@@ -111,7 +128,7 @@ export function Countdown({
       data-is-wrapped={isWrapped || undefined}
     >
       {Sign && <Sign size={10} strokeWidth={3} className={css.sign} aria-hidden="true" />}
-      {isBrief ? time : words}
+      {{ whole: words, short: isOverdue ? words : say(shortNotReady({ time })), time }[form]}
       {hasSkip && <Skip wait={wait} />}
     </span>
   );
