@@ -40,6 +40,7 @@ export function Costs({ entry, hasPlaces = false, explained = [] }: Props) {
           className={css.cost}
           onClick={() => page.apps.showTimeline({ entry: root })}
           data-cost={isMeanwhile ? undefined : failed}
+          data-failed-later={cost.later && true}
           data-meanwhile={isMeanwhile && failed}
         >
           <span>{say(describeCost(cost, isShared, say))}</span>
